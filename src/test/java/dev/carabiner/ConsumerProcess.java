@@ -1,5 +1,7 @@
 package dev.carabiner;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.carabiner.build.StartTimeout;
 import dev.carabiner.cluster.TestCluster;
@@ -16,7 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** An application of {@code src/it/consumers} in a process of its own. */
+/** An application, usually of {@code src/it/consumers}, in a process of its own. */
 public final class ConsumerProcess implements AutoCloseable {
     private static final Path BUILT = Path.of("target", "it", "consumers");
 
@@ -56,6 +58,15 @@ public final class ConsumerProcess implements AutoCloseable {
                 + File.pathSeparator
                 + String.join(File.pathSeparator, jars);
         return start(directory, classPath, Map.of(), main, args);
+    }
+
+    /** Starts a main class of the program or of the tests. */
+    static ConsumerProcess start(Path directory, Map<String, String> environment, Class<?> main, String... args)
+            throws IOException {
+        List<String> command = TestJvm.java(TestJvm.programAndTests());
+        command.add(main.getName());
+        command.addAll(List.of(args));
+        return start(directory, command, environment);
     }
 
     /** Starts a main class with everything on the module path, and with no other flags for modules than these. */
@@ -130,6 +141,13 @@ public final class ConsumerProcess implements AutoCloseable {
                 .matcher(text())
                 .results()
                 .findFirst();
+    }
+
+    /** Sends a signal, such as {@code STOP}. */
+    void signal(String name) throws IOException, InterruptedException {
+        assertThat(ProgramRun.of("", Map.of(), "sh", "-c", "kill -" + name + " " + process.pid())
+                        .status())
+                .isZero();
     }
 
     /** What the application has written so far. */

@@ -31,6 +31,7 @@ public final class CarabinerOptions {
     private final double weight;
     private final Cluster cluster;
     private final List<String> serializable;
+    private final Duration expelAfter;
     private final Optional<Path> dataDir;
     private final Http http;
     private final AuthOptions auth;
@@ -79,6 +80,8 @@ public final class CarabinerOptions {
         this.weight = settings.decimal(OptionKey.WEIGHT, 0.001, RingMember.MAX_WEIGHT);
         this.cluster = cluster(settings);
         this.serializable = settings.entries(OptionKey.CLUSTER_SERIALIZABLE, 100, JavaNames::name, JavaNames.EXPECTED);
+        this.expelAfter =
+                settings.wholeSeconds(OptionKey.CLUSTER_EXPEL_AFTER, Duration.ofSeconds(5), Duration.ofHours(1));
         this.dataDir = settings.directory(OptionKey.DATA_DIR);
         this.insecure = settings.flag(OptionKey.INSECURE);
         this.auth = AuthOptions.of(settings);
@@ -268,6 +271,11 @@ public final class CarabinerOptions {
         return serializable;
     }
 
+    /** Returns {@code cluster.expelAfter}: the silence after which Hazelcast expels a member. */
+    public Duration expelAfter() {
+        return expelAfter;
+    }
+
     /** Returns the directory in which the member keeps its journal; empty if it keeps nothing on disk. */
     public Optional<Path> dataDir() {
         return dataDir;
@@ -381,6 +389,8 @@ public final class CarabinerOptions {
                 zone,
                 weight,
                 cluster,
+                serializable,
+                expelAfter,
                 dataDir,
                 http,
                 auth,

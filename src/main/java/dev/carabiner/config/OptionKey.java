@@ -86,6 +86,14 @@ enum OptionKey {
             "forms a cluster if none is found, without waiting for the others in `cluster.join`. Use it on"
                     + " one member, for one start (`--form`)",
             "if the cluster is running but unreachable, there will be two, and a lock can be granted twice"),
+    CLUSTER_EXPEL_AFTER(
+            "cluster.expelAfter",
+            "60s",
+            "5s to 1h, whole seconds",
+            "silence after which Hazelcast expels a member; 5s in `carabiner node`. The shortest value in a cluster can win,"
+                    + " so give nodes that of your applications. Locks do not depend on it",
+            "less: a pause can undo writes to shared maps, and run HA verticles twice; more: maps and new members"
+                    + " wait longer for a frozen member"),
     CLUSTER_TLS_CERTIFICATE(
             "cluster.tls.certificate",
             "",

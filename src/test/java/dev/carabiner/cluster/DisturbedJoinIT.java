@@ -22,7 +22,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Closes the connections to a member that joins, as Hazelcast does when it notices the end of an
- * earlier life at the same address. Hazelcast then waits in vain for some answers.
+ * earlier life at the same address. Hazelcast then waits in vain for some answers. The members have
+ * the short time-outs of a node.
  */
 class DisturbedJoinIT {
     private static final int CLOSINGS = 200;
@@ -31,7 +32,8 @@ class DisturbedJoinIT {
 
     @Test
     void join_whoseConnectionsClose_beginsAnew() {
-        try (TestCluster cluster = TestCluster.start(3, Map.of("cluster.raft", "3", "locks.shards", "8"))) {
+        try (TestCluster cluster =
+                TestCluster.start(3, Map.of("cluster.raft", "3", "locks.shards", "8", "cluster.expelAfter", "5s"))) {
             Node disturber = cluster.node(0);
             HazelcastInstance hazelcast = disturber.manager().getHazelcastInstance();
             hazelcast.getCluster().addMembershipListener(new MembershipListener() {
@@ -63,7 +65,7 @@ class DisturbedJoinIT {
     /** A closed connection only sometimes swallows a migration, so this blocks the partitions as one would. */
     @Test
     void join_whilePartitionsWaitForALostMigration_outlastsIt() {
-        try (TestCluster cluster = TestCluster.start(1, Map.of())) {
+        try (TestCluster cluster = TestCluster.start(1, Map.of("cluster.expelAfter", "5s"))) {
             Node first = cluster.node(0);
             HazelcastInstance hazelcast = first.manager().getHazelcastInstance();
             InternalPartitionServiceImpl partitions =

@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.carabiner.internal.base.text.DurationText;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -386,6 +389,23 @@ class CarabinerOptionsTest {
         assertThat(options).isNotEqualTo(CarabinerOptions.defaults());
         assertThat(options.with("data.dir", "").dataDir()).isEmpty();
         assertThat(CarabinerOptions.defaults().dataDir()).isEmpty();
+    }
+
+    @Test
+    void equals_comparesEachField() throws IllegalAccessException {
+        CarabinerOptions options = CarabinerOptions.defaults();
+
+        assertThat(options.with("cluster.serializable", "com.acme")).isNotEqualTo(options);
+        assertThat(options.with("cluster.expelAfter", "30s")).isNotEqualTo(options);
+        // The text shows the values that are compared, so a forgotten field fails here.
+        List<Object> values = new ArrayList<>();
+        for (Field field : CarabinerOptions.class.getDeclaredFields()) {
+            if (!Modifier.isStatic(field.getModifiers()) && !field.getType().equals(Settings.class)) {
+                field.setAccessible(true);
+                values.add(field.get(options));
+            }
+        }
+        assertThat(options).hasToString(values.toString());
     }
 
     @Test

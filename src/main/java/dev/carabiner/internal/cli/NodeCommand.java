@@ -138,7 +138,8 @@ final class NodeCommand implements Callable<Integer> {
         }
         ProcessLog.configure(options.log());
         options.name().ifPresent(ProcessLog::member);
-        return run(options);
+        // Among nodes, an early expulsion harms no shared map or verticle of an application.
+        return run(options.isSet("cluster.expelAfter") ? options : options.with("cluster.expelAfter", "5s"));
     }
 
     /** Returns the flags by their configuration keys. */

@@ -27,9 +27,11 @@ import io.vertx.core.shareddata.Counter;
 import io.vertx.core.shareddata.Lock;
 import io.vertx.core.spi.cluster.NodeInfo;
 import io.vertx.core.spi.cluster.RegistrationInfo;
+import io.vertx.core.spi.cluster.RegistrationListener;
 import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
 import java.net.BindException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -47,6 +49,8 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
 
     /** How long a member that leaves waits until another one votes in its place. */
     private static final long RELEASE_TIMEOUT_SECONDS = 5;
+
+    private static final long UNREGISTER_TIMEOUT_SECONDS = 2;
 
     private static final int REJOIN_LIMIT = 3;
     /** Lets the other members notice the end of the last attempt, or they would disturb the next one too. */
@@ -69,6 +73,7 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
     private final LocalConsumers lockEventConsumers = new LocalConsumers(ClusterMember.LOCK_EVENTS);
     private final RegistrationRepair.Register entries = new RegistrationRepair.Register();
     private final ProvidedLocks locks = new ProvidedLocks();
+    private final GatewayRoutes routes = new GatewayRoutes(this);
     private final QuietLibraries quiet = new QuietLibraries(System::nanoTime);
     private final Promise<StopReason> stopped = Promise.promise();
     private final Promise<Void> left = Promise.promise();
@@ -249,6 +254,7 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
                 }));
         registrationRepair = Optional.of(entries.keep(vertx(), hazelcast, getNodeId(), this::getNodeInfo));
         quiet.follow(mesh().get(), hazelcastAddress());
+        routes.follow(mesh().get(), hazelcast.getCluster());
         if (setup().bus().isOn()) {
             UnknownParticipants.watch(hazelcast.getCluster(), mesh().get(), registers()::mayRemoveOthers);
         }
@@ -430,6 +436,37 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
     }
 
     @Override
+    public void registrationListener(RegistrationListener listener) {
+        super.registrationListener(routes.forwardingTo(listener));
+    }
+
+    @Override
+    public void getRegistrations(String address, Completable<List<RegistrationInfo>> promise) {
+        if (address.equals(GatewayRoutes.ADDRESS)) {
+            routes.lookUpGateways().onComplete(promise);
+        } else {
+            super.getRegistrations(address, promise);
+        }
+    }
+
+    Future<List<RegistrationInfo>> readRegistrations(String address) {
+        Promise<List<RegistrationInfo>> read = Contexts.promise(vertx());
+        super.getRegistrations(address, read::complete);
+        return read.future();
+    }
+
+    @Override
+    public void getNodeInfo(String nodeId, Completable<NodeInfo> promise) {
+        routes.lookUpNode(nodeId).onComplete(promise);
+    }
+
+    Future<NodeInfo> readNodeInfo(String nodeId) {
+        Promise<NodeInfo> read = Contexts.promise(vertx());
+        super.getNodeInfo(nodeId, read::complete);
+        return read.future();
+    }
+
+    @Override
     public void addRegistration(String address, RegistrationInfo consumer, Completable<Void> promise) {
         lockEventConsumers.added(address, consumer);
         entries.added(address, consumer);
@@ -440,7 +477,13 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
     public void removeRegistration(String address, RegistrationInfo consumer, Completable<Void> promise) {
         lockEventConsumers.removed(address, consumer);
         entries.removed(address, consumer);
-        super.removeRegistration(address, consumer, promise);
+        Promise<Void> removed = Contexts.promise(vertx());
+        super.removeRegistration(address, consumer, removed::complete);
+        // A frozen member can block the removal for a minute, and a shutdown has locks to release.
+        removed.future()
+                .timeout(UNREGISTER_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .transform(ended -> removed.future().isComplete() ? removed.future() : Future.<Void>succeededFuture())
+                .onComplete(promise);
     }
 
     @Override

@@ -11,15 +11,15 @@ import com.hazelcast.config.ServerSocketEndpointConfig;
 import com.hazelcast.config.TcpIpConfig;
 import com.hazelcast.instance.ProtocolType;
 import dev.carabiner.config.CarabinerOptions;
-import dev.carabiner.internal.ports.LiveMembers;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 
 /**
- * Creates our Hazelcast configuration: reachable for members only, quick to notice a loss,
- * and quiet.
+ * Creates our Hazelcast configuration: reachable for members only, and quiet. A property that the
+ * application has set, in its file or as a system property, wins over ours.
  */
 final class HazelcastConfig {
     /** How many ports, from the default one on, a member tries. */
@@ -27,8 +27,6 @@ final class HazelcastConfig {
 
     /** The property of Hazelcast that names the library to which it logs. */
     private static final String LOGGING_TYPE = "hazelcast.logging.type";
-
-    private static final String MIGRATION_TIMEOUT = "hazelcast.partition.migration.timeout";
 
     private HazelcastConfig() {}
 
@@ -54,15 +52,7 @@ final class HazelcastConfig {
         config.getMetricsConfig().setEnabled(false);
         config.getJetConfig().setEnabled(false);
         vertxMaps(config);
-        detection(config);
-        bounds(config);
-        // A migration whose message was lost blocks its partition, by default for five minutes. One that
-        // runs may take longer than this. An application with its own configuration may have large maps,
-        // whose messages travel for long, so it keeps the default.
-        if (!isSet(config, MIGRATION_TIMEOUT)) {
-            config.setProperty(MIGRATION_TIMEOUT, "15");
-        }
-        quiet(config);
+        addProperties(config, options);
         return config;
     }
 
@@ -89,13 +79,7 @@ final class HazelcastConfig {
         discovery.ifPresent(members -> endpoint.join().accept(join(members)));
         withoutConsensus(own);
         vertxMaps(own);
-        Config ours = new Config();
-        detection(ours);
-        bounds(ours);
-        quiet(ours);
-        ours.getProperties().stringPropertyNames().stream()
-                .filter(name -> !isSet(own, name))
-                .forEach(name -> own.setProperty(name, ours.getProperty(name)));
+        addProperties(own, options);
         return own;
     }
 
@@ -106,6 +90,24 @@ final class HazelcastConfig {
             endpoint.address().setEnabled(true).setImplementation(OneAddress.resolve(cluster.host()));
         }
         endpoint.join().accept(join(discovery));
+    }
+
+    private static void addProperties(Config own, CarabinerOptions options) {
+        Config ours = new Config();
+        membership(ours, options.expelAfter());
+        quiet(ours);
+        addMissing(own, ours);
+        // A property may have overridden the setting.
+        if (options.expelAfter().equals(ExpelLimit.OF_A_NODE)
+                && ExpelLimit.of(own).equals(ExpelLimit.OF_A_NODE)) {
+            addMissing(own, shortTimeouts());
+        }
+    }
+
+    private static void addMissing(Config own, Config ours) {
+        ours.getProperties().stringPropertyNames().stream()
+                .filter(name -> !isSet(own, name))
+                .forEach(name -> own.setProperty(name, ours.getProperty(name)));
     }
 
     private static boolean isSet(Config own, String name) {
@@ -178,29 +180,32 @@ final class HazelcastConfig {
                 .forEach(map -> config.addMapConfig(new MapConfig(map).setBackupCount(1)));
     }
 
-    private static void detection(Config config) {
+    private static void membership(Config config, Duration expelAfter) {
+        // Often enough for a member with the shortest limit.
         config.setProperty("hazelcast.heartbeat.interval.seconds", "1");
-        config.setProperty(
-                "hazelcast.max.no.heartbeat.seconds", Long.toString(LiveMembers.SILENCE_TIMEOUT.toSeconds()));
+        config.setProperty("hazelcast.max.no.heartbeat.seconds", Long.toString(expelAfter.toSeconds()));
         config.setProperty("hazelcast.member.list.publish.interval.seconds", "10");
-        // If members see some but not all of the others, the largest fully connected group goes on.
-        config.setProperty("hazelcast.partial.member.disconnection.resolution.heartbeat.count", "3");
         // Merge soon: until then, the event bus is split.
         config.setProperty("hazelcast.merge.first.run.delay.seconds", "2");
         config.setProperty("hazelcast.merge.next.run.delay.seconds", "2");
+        config.setProperty("hazelcast.wait.seconds.before.join", "0");
+        config.setProperty("hazelcast.connect.all.wait.seconds", "10");
     }
 
-    private static void bounds(Config config) {
+    /** For a cluster of nodes. Each of these could undo a write of an application, or fail its call. */
+    private static Config shortTimeouts() {
+        Config config = new Config();
+        // If members see some but not all of the others, the largest fully connected group goes on.
+        config.setProperty("hazelcast.partial.member.disconnection.resolution.heartbeat.count", "3");
         config.setProperty("hazelcast.operation.call.timeout.millis", "5000");
         config.setProperty("hazelcast.operation.backup.timeout.millis", "2000");
-        // The pauses between retries grow to half a second: some 15 s in all. With the default of
-        // 250 retries a write could be applied two minutes late, and without a majority two minutes
-        // of calls would pile up.
+        // The pauses between retries grow to half a second: some 15 s in all, and not two minutes.
         config.setProperty("hazelcast.invocation.max.retry.count", "40");
+        // A migration whose message was lost blocks its partition, by default for five minutes.
+        config.setProperty("hazelcast.partition.migration.timeout", "15");
         config.setProperty("hazelcast.graceful.shutdown.max.wait", "8");
-        config.setProperty("hazelcast.wait.seconds.before.join", "0");
         config.setProperty("hazelcast.max.join.seconds", "60");
-        config.setProperty("hazelcast.connect.all.wait.seconds", "10");
+        return config;
     }
 
     private static void quiet(Config config) {

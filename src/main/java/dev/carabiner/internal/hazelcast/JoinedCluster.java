@@ -21,6 +21,7 @@ final class JoinedCluster implements AutoCloseable {
     private final Promise<StopReason> stopped;
     private final Ending ending;
     private final UUID listener;
+    private final UUID limitListener;
     private volatile boolean leaving;
 
     /**
@@ -43,6 +44,7 @@ final class JoinedCluster implements AutoCloseable {
         this.stopped = stopped;
         this.ending = ending;
         this.listener = hazelcast.getLifecycleService().addLifecycleListener(this::lifecycleChanged);
+        this.limitListener = hazelcast.getCluster().addMembershipListener(new ExpelLimit(hazelcast.getConfig()));
         Contexts.create(vertx).runOnContext(now -> vertx.setPeriodic(CHECK_INTERVAL_MILLIS, this::checkForSilentEnd));
     }
 
@@ -93,6 +95,7 @@ final class JoinedCluster implements AutoCloseable {
         leaving = true;
         if (!ending.endsHazelcast() && hazelcast.getLifecycleService().isRunning()) {
             hazelcast.getLifecycleService().removeLifecycleListener(listener);
+            hazelcast.getCluster().removeMembershipListener(limitListener);
         }
     }
 }

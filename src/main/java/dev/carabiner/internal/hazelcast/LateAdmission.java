@@ -21,7 +21,7 @@ import java.util.Optional;
  */
 final class LateAdmission {
     private static final String SETTINGS = "carabiner.settings";
-    private static final String NODE_ID_ATTRIBUTE = "__vertx.nodeId";
+    static final String NODE_ID_ATTRIBUTE = "__vertx.nodeId";
 
     private final Vertx vertx;
     private final HazelcastClusterManager manager;

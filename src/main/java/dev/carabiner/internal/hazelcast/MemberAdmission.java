@@ -14,7 +14,7 @@ import java.util.Optional;
  */
 final class MemberAdmission {
     /** The attribute with the id of the member. Other participants of the cluster have none. */
-    private static final String ID_ATTRIBUTE = "carabiner.member";
+    static final String ID_ATTRIBUTE = "carabiner.member";
 
     private final Cluster cluster;
     private final SharedSettings settings;
@@ -32,6 +32,7 @@ final class MemberAdmission {
     static void prepare(Config config, SharedSettings settings, String memberId) {
         config.getMemberAttributeConfig().setAttribute(ID_ATTRIBUTE, memberId);
         settings.writeTo(config);
+        ExpelLimit.publish(config);
     }
 
     /** Returns why this member must leave; empty if it may stay. */

@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
  * warnings about that address to debug messages. Those about any other member stay.
  */
 final class QuietLibraries {
-    /** How long after its announcement a member may take to end. Hazelcast gives it 8 s. */
+    /** How long after its announcement a member may take to end. Hazelcast gives a node 8 s. */
     static final Duration END_TIMEOUT = Duration.ofSeconds(20);
 
     /** Warnings that name the member that has gone: their logger, and words of their message. */

@@ -90,7 +90,7 @@ final class SharedSettings {
                 : "";
     }
 
-    private static String shown(Member member) {
+    static String shown(Member member) {
         return "the member at " + member.getAddress().getHost() + ":"
                 + member.getAddress().getPort();
     }

@@ -22,6 +22,8 @@
  *       {@link ReadableClasses}.
  *   <li>If other members delete this member's entries in the maps of Vert.x, they are restored
  *       within seconds ({@link RegistrationRepair}).
+ *   <li>In an application, Hazelcast expels members and gives up calls no sooner than with the stock
+ *       manager ({@link ExpelLimit}). Lock requests avoid a frozen member ({@link GatewayRoutes}).
  *   <li>{@link EventBusEnds} alone uses private fields of Vert.x.
  * </ul>
  */

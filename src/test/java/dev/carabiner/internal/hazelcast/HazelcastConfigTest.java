@@ -32,6 +32,43 @@ class HazelcastConfigTest {
     }
 
     @Test
+    void of_anApplication_changesOnlyPropertiesThatCannotHarmIt() {
+        Config config = HazelcastConfig.of(CarabinerOptions.defaults(), DISCOVERY);
+
+        assertThat(ExpelLimit.of(config)).isEqualTo(ExpelLimit.of(new Config()));
+        assertThat(config.getProperties().stringPropertyNames())
+                .as("what the page \"Drop-in\" lists")
+                .containsExactlyInAnyOrder(
+                        "hazelcast.max.no.heartbeat.seconds",
+                        "hazelcast.heartbeat.interval.seconds",
+                        "hazelcast.member.list.publish.interval.seconds",
+                        "hazelcast.merge.first.run.delay.seconds",
+                        "hazelcast.merge.next.run.delay.seconds",
+                        "hazelcast.wait.seconds.before.join",
+                        "hazelcast.connect.all.wait.seconds",
+                        "hazelcast.socket.bind.any",
+                        "hazelcast.phone.home.enabled",
+                        "hazelcast.shutdownhook.enabled",
+                        "hazelcast.health.monitoring.level");
+    }
+
+    @Test
+    void of_theLimitOfANode_bringsShortTimeouts_unlessASystemPropertyOverridesIt() {
+        CarabinerOptions node = CarabinerOptions.defaults().with("cluster.expelAfter", "5s");
+        String partial = "hazelcast.partial.member.disconnection.resolution.heartbeat.count";
+        assertThat(HazelcastConfig.of(node, DISCOVERY).getProperty(partial)).isEqualTo("3");
+
+        System.setProperty("hazelcast.max.no.heartbeat.seconds", "90");
+        try {
+            Config config = HazelcastConfig.of(node, DISCOVERY);
+            assertThat(ExpelLimit.of(config)).hasSeconds(90);
+            assertThat(config.getProperty(partial)).isNull();
+        } finally {
+            System.clearProperty("hazelcast.max.no.heartbeat.seconds");
+        }
+    }
+
+    @Test
     void of_aPortAskedForByName_isNotSteppedOver() {
         Config config = HazelcastConfig.of(CarabinerOptions.defaults().with("cluster.port", "6001"), DISCOVERY);
 
