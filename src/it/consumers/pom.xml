@@ -22,6 +22,7 @@
     <module>vertx-5-0</module>
     <module>vertx-5-1</module>
     <module>modular</module>
+    <module>own-mapper</module>
     <module>spring</module>
     <module>spring-4-0</module>
     <module>spring-3</module>

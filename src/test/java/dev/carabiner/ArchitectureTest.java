@@ -7,6 +7,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyO
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -31,6 +32,7 @@ import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import dev.carabiner.internal.base.text.OwnJson;
 import dev.carabiner.internal.holder.lease.OwnContext;
 import dev.carabiner.internal.holder.recipes.ShardLoops;
 import dev.carabiner.internal.holder.recipes.VertxDeployer;
@@ -324,6 +326,19 @@ final class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("io.micrometer..", "io.prometheus..");
+
+    /** An application can change the mapper of Vert.x, and the default locale. */
+    @ArchTest
+    static final ArchRule NOTHING_GLOBAL_SHAPES_OUR_TEXT = noClasses()
+            .that(resideOutsideOfPackages(ROOT + ".internal.cli..", ROOT + ".internal.tools..")
+                    .and(not(belongToAnyOf(OwnJson.class))))
+            .should()
+            .accessTargetWhere(describe("uses the mapper of Vert.x or the default locale", access -> Stream.of(
+                            "io.vertx.core.json.Json(Object|Array)?\\.(encode|decode|toBuffer|toString|mapTo|mapFrom).*",
+                            "io.vertx.core.json.Json(Object|Array).<init>\\(.*(String|Buffer)\\)",
+                            "io.vertx.*\\.(toJsonObject|toJsonArray|toJsonValue|asJsonObject|json)\\(.*",
+                            "java.lang.String.to(Lower|Upper)Case\\(\\)")
+                    .anyMatch(access.getTarget().getFullName()::matches)));
 
     /** A member in an application changes nothing that belongs to the whole JVM, but for the logs of its libraries. */
     @ArchTest

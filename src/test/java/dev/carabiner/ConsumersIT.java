@@ -53,6 +53,15 @@ final class ConsumersIT {
     }
 
     @Test
+    void application_withItsOwnMapperAndLocale_changesNothingInCarabiner() throws Exception {
+        try (ConsumerProcess application =
+                ConsumerProcess.start(logs, List.of("member", "own-mapper"), joining(firstPort), "app.OwnMapper")) {
+            assertThat(application.await(Pattern.compile("turn 2: \\d+ (.*)")).group(1))
+                    .isEqualTo("{\"order\":{\"id\":42}}");
+        }
+    }
+
+    @Test
     void dropIn_onVertx4_namesItsVersionAndTheClientJar() throws Exception {
         try (ConsumerProcess application = ConsumerProcess.start(logs, "drop-in", "vertx-4-5", "app.Nightly")) {
             application.await(Pattern.compile(

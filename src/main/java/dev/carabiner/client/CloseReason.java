@@ -2,6 +2,7 @@ package dev.carabiner.client;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.base.text.OwnJson;
 import dev.carabiner.internal.protocol.BadRequests;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.UpgradeRejectedException;
@@ -54,7 +55,7 @@ record CloseReason(int code, String text) {
 
     private static String reason(Buffer body) {
         try {
-            JsonObject error = new JsonObject(body).getJsonObject("error", new JsonObject());
+            JsonObject error = OwnJson.object(body).getJsonObject("error", new JsonObject());
             return ": " + BadRequests.printable(error.getString("message", "no reason given"));
         } catch (RuntimeException notOurs) {
             return ""; // The body may be a proxy's error page.

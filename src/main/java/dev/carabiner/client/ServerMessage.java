@@ -2,9 +2,9 @@ package dev.carabiner.client;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.base.text.OwnJson;
 import dev.carabiner.internal.protocol.BadRequests;
 import dev.carabiner.internal.protocol.PlainJson;
-import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
 import java.util.Optional;
@@ -62,7 +62,7 @@ sealed interface ServerMessage {
     static ServerMessage parse(String text) {
         try {
             Optional<JsonObject> plain = PlainJson.read(text);
-            if ((plain.isPresent() ? plain.get() : Json.decodeValue(text)) instanceof JsonObject frame) {
+            if ((plain.isPresent() ? plain.get() : OwnJson.value(text)) instanceof JsonObject frame) {
                 return parse(frame);
             }
         } catch (RuntimeException malformed) {

@@ -3,6 +3,7 @@ package dev.carabiner.client;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.Registration;
+import dev.carabiner.internal.base.text.OwnJson;
 import dev.carabiner.internal.holder.lease.Outage;
 import dev.carabiner.internal.protocol.BadRequests;
 import dev.carabiner.internal.protocol.EntityArgs;
@@ -44,7 +45,7 @@ final class SocketLink {
     private static final long PING_ID = 0;
 
     private static final String PING =
-            new JsonObject().put("id", PING_ID).put("op", RequestFrame.PING).encode();
+            OwnJson.text(new JsonObject().put("id", PING_ID).put("op", RequestFrame.PING));
 
     private final Vertx vertx;
     private final Context context;

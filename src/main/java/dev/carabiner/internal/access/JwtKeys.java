@@ -1,5 +1,6 @@
 package dev.carabiner.internal.access;
 
+import dev.carabiner.internal.base.text.OwnJson;
 import dev.carabiner.internal.protocol.BadRequests;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
@@ -60,7 +61,7 @@ final class JwtKeys {
         String refusal = "not a JWKS document (expected: {\"keys\": [...]})";
         JsonObject document;
         try {
-            document = new JsonObject(text);
+            document = OwnJson.object(text);
         } catch (RuntimeException malformed) {
             // Without the cause: the parser quotes the file, which may hold secrets.
             throw new IllegalArgumentException(refusal);

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.access;
 
+import dev.carabiner.internal.base.text.OwnJson;
 import dev.carabiner.internal.protocol.BadRequests;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
@@ -63,7 +64,7 @@ final class SignedToken {
 
     private static JsonObject decoded(String part, String otherwise) {
         try {
-            return new JsonObject(new String(Base64.getUrlDecoder().decode(part), StandardCharsets.UTF_8));
+            return OwnJson.object(new String(Base64.getUrlDecoder().decode(part), StandardCharsets.UTF_8));
         } catch (RuntimeException unreadable) {
             throw Authenticator.refused("a JSON Web Token with " + otherwise, "a JSON object");
         }

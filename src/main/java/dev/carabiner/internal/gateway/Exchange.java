@@ -2,6 +2,7 @@ package dev.carabiner.internal.gateway;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.base.text.OwnJson;
 import dev.carabiner.internal.base.trace.RequestId;
 import dev.carabiner.internal.base.trace.RequestIds;
 import io.vertx.core.buffer.Buffer;
@@ -131,15 +132,14 @@ public record Exchange(HttpServerRequest request, Map<String, String> query, Res
 
     private static String encoded(JsonObject body) {
         try {
-            return body.encode();
+            return OwnJson.text(body);
         } catch (RuntimeException bug) {
             // The result contains a value that is not JSON. Without this answer the client would
             // wait forever.
-            return new JsonObject()
+            return OwnJson.text(new JsonObject()
                     .put(
                             "error",
-                            Failures.shown("the encoding of a result", bug).toJson())
-                    .encode();
+                            Failures.shown("the encoding of a result", bug).toJson()));
         }
     }
 }

@@ -2,9 +2,9 @@
  * What all gateways have in common. A gateway translates requests to and from one
  * {@code Operations}.
  *
- * <p>May use {@code dev.carabiner}, {@code access}, {@code protocol}, {@code base.trace},
- * {@code base.timing}, {@code vertx}, {@code operations} and Vert.x. No gateway may use
- * {@code ports}, {@code membership}, {@code hazelcast} or {@code consensus}.
+ * <p>May use {@code base.text}, {@code dev.carabiner}, {@code access}, {@code protocol},
+ * {@code base.trace}, {@code base.timing}, {@code vertx}, {@code operations} and Vert.x. No gateway
+ * may use {@code ports}, {@code membership}, {@code hazelcast} or {@code consensus}.
  *
  * <p>{@link ObservedOperations} are the operations as one gateway sees them.
  * {@link RequestAuthenticator} identifies callers. {@link Exchange} is one HTTP request and its

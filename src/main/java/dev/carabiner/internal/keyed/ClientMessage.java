@@ -2,6 +2,7 @@ package dev.carabiner.internal.keyed;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.base.text.OwnJson;
 import dev.carabiner.internal.protocol.BadRequests;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
@@ -24,7 +25,7 @@ record ClientMessage(String caller, @Nullable Object json) {
         requireDepth(json, DEPTH_LIMIT);
         Buffer text;
         try {
-            text = new JsonObject().put("caller", caller).put("message", json).toBuffer();
+            text = OwnJson.bytes(new JsonObject().put("caller", caller).put("message", json));
         } catch (RuntimeException noJson) { // The event bus brings any object.
             throw BadRequests.because("message", "not JSON", "a JSON value");
         }
@@ -36,13 +37,13 @@ record ClientMessage(String caller, @Nullable Object json) {
     }
 
     static ClientMessage decode(@Nullable Object body) {
-        JsonObject fields = ((Buffer) Objects.requireNonNull(body)).toJsonObject();
+        JsonObject fields = OwnJson.object((Buffer) Objects.requireNonNull(body));
         return new ClientMessage(Objects.requireNonNull(fields.getString("caller")), fields.getValue("message"));
     }
 
     /** Returns the result of {@code entity.request}, as text. */
     static Object encodeReply(@Nullable Object json) {
-        Buffer text = new JsonObject().put("reply", json).toBuffer();
+        Buffer text = OwnJson.bytes(new JsonObject().put("reply", json));
         if (text.length() > SIZE_LIMIT) {
             throw new IllegalArgumentException(
                     "reply: " + text.length() + " bytes (expected: at most " + SIZE_LIMIT + " for a client)");

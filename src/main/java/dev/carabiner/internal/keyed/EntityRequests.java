@@ -2,6 +2,7 @@ package dev.carabiner.internal.keyed;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.base.text.OwnJson;
 import dev.carabiner.internal.entities.EntityFailures;
 import dev.carabiner.internal.protocol.BadRequests;
 import dev.carabiner.internal.protocol.EntityArgs;
@@ -91,7 +92,7 @@ public final class EntityRequests {
                 .compose(now -> name.entities
                         .request(key, message, delivery)
                         .recover(failure -> Future.failedFuture(forClient(failure))))
-                .map(reply -> ((Buffer) reply.body()).toJsonObject())
+                .map(reply -> OwnJson.object((Buffer) reply.body()))
                 .andThen(outcome -> {
                     name.inFlight--;
                     inFlight--;

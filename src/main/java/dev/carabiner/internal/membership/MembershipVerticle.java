@@ -1,6 +1,7 @@
 package dev.carabiner.internal.membership;
 
 import dev.carabiner.Member;
+import dev.carabiner.internal.base.text.OwnJson;
 import dev.carabiner.internal.ports.LiveMembers;
 import dev.carabiner.internal.ports.Register;
 import dev.carabiner.internal.ports.SharedRing;
@@ -138,8 +139,13 @@ public final class MembershipVerticle extends VerticleBase {
     }
 
     private void publish(MembershipChange change) {
-        vertx.eventBus().publish(MEMBERS_EVENTS, change.membersEvent(), named(MembershipChange.MEMBERS_CHANGED));
-        vertx.eventBus().publish(RING_EVENTS, change.ringEvent(), named(MembershipChange.RING_CHANGED));
+        vertx.eventBus()
+                .publish(
+                        MEMBERS_EVENTS,
+                        OwnJson.forEventBus(change.membersEvent()),
+                        named(MembershipChange.MEMBERS_CHANGED));
+        vertx.eventBus()
+                .publish(RING_EVENTS, OwnJson.forEventBus(change.ringEvent()), named(MembershipChange.RING_CHANGED));
     }
 
     private static DeliveryOptions named(String event) {

@@ -3,6 +3,7 @@ package dev.carabiner.internal.membership;
 import dev.carabiner.Member;
 import dev.carabiner.MemberState;
 import dev.carabiner.internal.base.binary.Format;
+import dev.carabiner.internal.base.text.OwnJson;
 import dev.carabiner.internal.ports.RingView;
 import dev.carabiner.ring.HashRing;
 import dev.carabiner.ring.RingHash;
@@ -66,7 +67,7 @@ final class RingDescriptorCodec {
         if (descriptor.spreadParts() > 0) {
             json.put("spreadParts", descriptor.spreadParts());
         }
-        return json.toBuffer();
+        return OwnJson.bytes(json);
     }
 
     static RingDescriptor decode(Buffer bytes) {
@@ -112,7 +113,7 @@ final class RingDescriptorCodec {
 
     private static JsonObject parse(Buffer bytes) {
         try {
-            return new JsonObject(bytes);
+            return OwnJson.object(bytes);
         } catch (DecodeException | ClassCastException notAnObject) {
             throw new RingDescriptorException(bytes.length() + " bytes that are not a JSON object");
         }

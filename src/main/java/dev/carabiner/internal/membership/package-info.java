@@ -1,8 +1,8 @@
 /**
  * The members of the cluster: the ring register, and one member's part in it.
  *
- * <p>May use {@code dev.carabiner}, {@code ring}, {@code protocol}, {@code base.binary},
- * {@code base.timing}, {@code ports} and, for its verticle, {@code vertx}.
+ * <p>May use {@code base.text}, {@code dev.carabiner}, {@code ring}, {@code protocol},
+ * {@code base.binary}, {@code base.timing}, {@code ports} and, for its verticle, {@code vertx}.
  *
  * <p>Entry class: {@link Membership}. It reaches the outside world only through
  * {@link MembershipPorts}, so a simulation runs this very class. {@link MembershipVerticle} runs it

@@ -1,6 +1,7 @@
 package dev.carabiner.internal.mesh;
 
 import dev.carabiner.internal.base.binary.Format;
+import dev.carabiner.internal.base.text.OwnJson;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
@@ -69,7 +70,7 @@ public record Hello(
     }
 
     Buffer toBuffer() {
-        return new JsonObject()
+        return OwnJson.bytes(new JsonObject()
                 .put("oldest", formats.oldest)
                 .put("newest", formats.newest)
                 .put("cluster", cluster)
@@ -77,8 +78,7 @@ public record Hello(
                 .put("life", incarnation)
                 .put("number", number)
                 .put("settings", json(settings))
-                .put("notices", json(notices))
-                .toBuffer();
+                .put("notices", json(notices)));
     }
 
     private static JsonObject json(Map<String, String> texts) {
@@ -94,7 +94,7 @@ public record Hello(
      */
     static Hello of(Buffer bytes) {
         try {
-            JsonObject json = bytes.toJsonObject();
+            JsonObject json = OwnJson.object(bytes);
             return new Hello(
                     new Formats(json.getInteger("oldest"), json.getInteger("newest")),
                     text(json, "cluster"),

@@ -2,7 +2,8 @@
  * The mesh: one TCP connection between each two members, for the messages of the
  * consensus and of the lock service, and those that an application sends by key.
  *
- * <p>May use {@code base.binary}, {@code ports}, {@code base.timing}, {@code vertx}, and Vert.x.
+ * <p>May use {@code base.text}, {@code base.binary}, {@code ports}, {@code base.timing},
+ * {@code vertx}, and Vert.x.
  *
  * <p>Entry classes: {@link Mesh}; {@link MeshBus} for the lock service, and {@link MeshBulkBus} for
  * everything that can wait.

@@ -2,6 +2,7 @@ package dev.carabiner.internal.protocol;
 
 import dev.carabiner.LockOptions;
 import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.base.text.OwnJson;
 import dev.carabiner.internal.values.LeaseId;
 import dev.carabiner.internal.values.LeaseKey;
 import dev.carabiner.internal.values.LeaseRequest;
@@ -193,7 +194,7 @@ public record AcquireArgs(
     }
 
     private static String encoded(JsonObject metadata) {
-        String encoded = metadata.encode();
+        String encoded = OwnJson.text(metadata);
         // A lone surrogate has no UTF-8 form. Encoding finds it now, and not in a register.
         byte[] bytes = encoded.getBytes(StandardCharsets.UTF_8);
         if (bytes.length > MAX_METADATA_BYTES) {

@@ -1,6 +1,6 @@
 package dev.carabiner.internal.protocol;
 
-import io.vertx.core.json.Json;
+import dev.carabiner.internal.base.text.OwnJson;
 
 /** Writes a text of a caller as one JSON string, which can add no line and no value to a log. */
 public final class LogValues {
@@ -9,7 +9,7 @@ public final class LogValues {
     private LogValues() {}
 
     public static String quote(String text) {
-        return Json.encode(plain(text, LONGEST));
+        return OwnJson.text(plain(text, LONGEST));
     }
 
     /** Only replaces what could add or hide a line, for text that has quotes of its own. */

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.protocol;
 
+import dev.carabiner.internal.base.text.OwnJson;
 import io.vertx.core.json.JsonObject;
 import java.util.Map;
 import java.util.Optional;
@@ -37,10 +38,10 @@ public final class PlainJson {
         return reader.at == text.length() ? Optional.ofNullable(object) : Optional.empty();
     }
 
-    /** Returns the same text as {@link JsonObject#encode}. */
+    /** Returns the same text as {@link OwnJson#text}. */
     public static String write(JsonObject object) {
         StringBuilder text = new StringBuilder(256);
-        return append(text, object, true) ? text.toString() : object.encode();
+        return append(text, object, true) ? text.toString() : OwnJson.text(object);
     }
 
     private static boolean append(StringBuilder text, JsonObject object, boolean isOutermost) {

@@ -1,9 +1,10 @@
 /**
  * Reads and writes values as people write them: {@code 64KiB}, {@code 500ms}, {@link Words} for yes
  * and no; files as editors and templates save them ({@link FileText}, {@link YamlText}); and text
- * as the operating system keeps it ({@link PlatformText}).
+ * as the operating system keeps it ({@link PlatformText}). {@link OwnJson} does the same for JSON.
  *
- * <p>May use the JDK and the YAML parser; only {@link YamlText} needs that optional library.
+ * <p>May use the JDK, Vert.x, Jackson and the YAML parser; only {@link YamlText} needs that
+ * optional library.
  * {@code config} reads settings with it, {@code access} reads tokens, {@code cli} reads flags.
  */
 @NullMarked

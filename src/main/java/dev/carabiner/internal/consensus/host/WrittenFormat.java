@@ -1,6 +1,7 @@
 package dev.carabiner.internal.consensus.host;
 
 import dev.carabiner.internal.base.binary.Format;
+import dev.carabiner.internal.base.text.OwnJson;
 import dev.carabiner.internal.consensus.seat.ConsensusListener;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Registers;
@@ -88,7 +89,7 @@ final class WrittenFormat implements ConsensusListener {
 
     /** Adopts the newest format if this value of the ring register has it. */
     void onRing(@Nullable Buffer ring) {
-        if (format < Format.NEWEST && ring != null && ring.toJsonObject().getInteger("format") >= Format.NEWEST) {
+        if (format < Format.NEWEST && ring != null && OwnJson.object(ring).getInteger("format") >= Format.NEWEST) {
             format = Format.NEWEST;
         }
     }
@@ -96,7 +97,8 @@ final class WrittenFormat implements ConsensusListener {
     private Future<Void> withRing(@Nullable Buffer ring) {
         onRing(ring);
         if (format == Format.NEWEST
-                || (ring != null && !ring.toJsonObject().getJsonArray("members").isEmpty())) {
+                || (ring != null
+                        && !OwnJson.object(ring).getJsonArray("members").isEmpty())) {
             formed = false;
             sinceNanos = ticker.nanoTime();
             return Future.succeededFuture();

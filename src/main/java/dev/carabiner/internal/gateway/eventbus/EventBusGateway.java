@@ -2,6 +2,7 @@ package dev.carabiner.internal.gateway.eventbus;
 
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.access.Caller;
+import dev.carabiner.internal.base.text.OwnJson;
 import dev.carabiner.internal.base.trace.RequestId;
 import dev.carabiner.internal.base.trace.RequestIds;
 import dev.carabiner.internal.gateway.Failures;
@@ -102,7 +103,7 @@ public final class EventBusGateway {
         }
         RequestId request = operations.ids().of(message.headers().get(RequestIds.HEADER));
         Failures.callCatching(session, request, op, args)
-                .onSuccess(message::reply)
+                .onSuccess(result -> message.reply(OwnJson.forEventBus(result)))
                 .onFailure(cause -> fail(message, op, cause));
     }
 

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.gateway.http;
 
+import dev.carabiner.internal.base.text.OwnJson;
 import dev.carabiner.internal.gateway.Representation;
 import dev.carabiner.internal.protocol.Op;
 import io.vertx.core.buffer.Buffer;
@@ -49,7 +50,7 @@ public record Contract(Representation document, Representation messages, List<Op
 
     /** Reads the documents bundled with the program. Any error in them is a bug, and is thrown. */
     public static Contract load() {
-        JsonObject document = new JsonObject(resource(ContractCompiler.DOCUMENT));
+        JsonObject document = OwnJson.object(resource(ContractCompiler.DOCUMENT));
         return new Contract(
                 representation(resource("openapi.yaml")),
                 representation(resource(ContractCompiler.MESSAGES)),

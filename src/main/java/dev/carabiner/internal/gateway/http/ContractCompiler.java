@@ -1,5 +1,6 @@
 package dev.carabiner.internal.gateway.http;
 
+import dev.carabiner.internal.base.text.OwnJson;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,7 +38,7 @@ final class ContractCompiler {
                 parsed(Contract.resource("asyncapi.yaml")),
                 document.getJsonObject("components").getJsonObject("schemas"),
                 Contract.operations(document));
-        Files.writeString(resources.resolve(DOCUMENT), document.encode());
+        Files.writeString(resources.resolve(DOCUMENT), OwnJson.text(document));
         Files.writeString(resources.resolve(MESSAGES), written(messages));
     }
 
@@ -54,6 +55,7 @@ final class ContractCompiler {
                 .setWidth(120)
                 .build();
         // Encoded and parsed again, the document has only maps and lists.
-        return new Dump(blocks).dumpToString(new JsonObject(document.encode()).getMap());
+        return new Dump(blocks)
+                .dumpToString(OwnJson.object(OwnJson.text(document)).getMap());
     }
 }

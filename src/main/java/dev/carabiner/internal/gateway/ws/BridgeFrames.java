@@ -2,6 +2,7 @@ package dev.carabiner.internal.gateway.ws;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.base.text.OwnJson;
 import dev.carabiner.internal.gateway.Failures;
 import dev.carabiner.internal.gateway.JsonText;
 import dev.carabiner.internal.gateway.StrictJson;
@@ -199,8 +200,8 @@ final class BridgeFrames implements Subprotocol {
     }
 
     private String framed(JsonObject message) {
-        String text = message.encode();
-        return framing == Framing.SOCKJS ? "a" + new JsonArray().add(text).encode() : text;
+        String text = OwnJson.text(message);
+        return framing == Framing.SOCKJS ? "a" + OwnJson.text(new JsonArray().add(text)) : text;
     }
 
     /** Encodes responses for an address. Without an address, the client still gets failures. */

@@ -1,6 +1,7 @@
 package dev.carabiner.internal.gateway.ws;
 
 import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.base.text.OwnJson;
 import dev.carabiner.internal.gateway.Failures;
 import dev.carabiner.internal.gateway.JsonText;
 import dev.carabiner.internal.protocol.PlainJson;
@@ -80,7 +81,7 @@ public final class JsonFrames implements Subprotocol {
 
     @Override
     public Optional<String> event(String name, JsonObject data) {
-        return Optional.of(new JsonObject().put("event", name).put("data", data).encode());
+        return Optional.of(OwnJson.text(new JsonObject().put("event", name).put("data", data)));
     }
 
     private record IdEncoder(Optional<Object> id) implements ResponseEncoder {
@@ -91,8 +92,7 @@ public final class JsonFrames implements Subprotocol {
 
         @Override
         public Optional<String> failure(OperationFailure why) {
-            return Optional.of(
-                    response().put("ok", false).put("error", why.toJson()).encode());
+            return Optional.of(OwnJson.text(response().put("ok", false).put("error", why.toJson())));
         }
 
         private JsonObject response() {

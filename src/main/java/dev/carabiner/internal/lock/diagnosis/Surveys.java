@@ -1,6 +1,7 @@
 package dev.carabiner.internal.lock.diagnosis;
 
 import dev.carabiner.Member;
+import dev.carabiner.internal.base.text.OwnJson;
 import dev.carabiner.internal.base.timing.Pacer;
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.messages.MemberMessage;
@@ -62,8 +63,8 @@ public final class Surveys {
     /** Sends a query whose responses do not matter, so it never waits for room among the surveys. */
     void tellAll(String topic, JsonObject query) {
         RingView view = ring.view();
-        MemberMessage message =
-                new MemberMessage.Diagnostic(view.version(), ports.memberId(), ++lastNumber, topic, query.encode());
+        MemberMessage message = new MemberMessage.Diagnostic(
+                view.version(), ports.memberId(), ++lastNumber, topic, OwnJson.text(query));
         view.members().forEach(member -> send.accept(member.id(), message));
     }
 
@@ -85,7 +86,7 @@ public final class Surveys {
         PendingSurvey survey = new PendingSurvey(topic, new LinkedHashMap<>(), onResponse, Promise.promise());
         pending.put(number, survey);
         MemberMessage message =
-                new MemberMessage.Diagnostic(view.version(), ports.memberId(), number, topic, query.encode());
+                new MemberMessage.Diagnostic(view.version(), ports.memberId(), number, topic, OwnJson.text(query));
         for (Member member : view.members()) {
             survey.awaited().put(member.id(), member);
             send.accept(member.id(), message);
@@ -109,14 +110,14 @@ public final class Surveys {
         UnaryOperator<JsonObject> topic = topics.get(message.topic());
         PendingSurvey survey = message.topic().isEmpty() ? pending.get(message.number()) : null;
         if (topic != null) {
-            String response = topic.apply(new JsonObject(message.json())).encode();
+            String response = OwnJson.text(topic.apply(OwnJson.object(message.json())));
             send.accept(
                     message.sender(),
                     new MemberMessage.Diagnostic(
                             ring.view().version(), ports.memberId(), message.number(), "", response));
         } else if (survey != null) {
             Optional.ofNullable(survey.awaited().remove(message.sender()))
-                    .ifPresent(member -> survey.onResponse().accept(member, new JsonObject(message.json())));
+                    .ifPresent(member -> survey.onResponse().accept(member, OwnJson.object(message.json())));
             if (survey.awaited().isEmpty()) {
                 survey.done().tryComplete();
             }

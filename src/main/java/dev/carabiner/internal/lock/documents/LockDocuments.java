@@ -2,6 +2,7 @@ package dev.carabiner.internal.lock.documents;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.base.text.OwnJson;
 import dev.carabiner.internal.lock.rules.HeldLease;
 import dev.carabiner.internal.lock.rules.LockChange;
 import dev.carabiner.internal.lock.rules.LockReply;
@@ -106,7 +107,7 @@ public final class LockDocuments {
                 // Most leases have no metadata, and a parser for each is much of the cost of a document.
                 request.metadata().equals(LeaseRequest.NO_METADATA)
                         ? new JsonObject()
-                        : new JsonObject(request.metadata()),
+                        : OwnJson.object(request.metadata()),
                 lease.isInMinimumHold());
     }
 

@@ -68,8 +68,8 @@ public final class SoftState {
     }
 
     /**
-     * Returns a place behind all waits for this lock. One of them has a later ticket than this
-     * epoch gives only if the register was lost, and the wall clock has not advanced.
+     * Returns a place behind all waits for this lock. One of them can have a later ticket than this
+     * epoch gives: from another group, or from a lost register if the wall clock went back.
      */
     Ticket nextTicket(LockName lock) {
         Ticket own = new Ticket(epoch, ++sequence);
