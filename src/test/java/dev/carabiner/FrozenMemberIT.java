@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -47,7 +48,7 @@ final class FrozenMemberIT {
             Lease unused = TestCluster.await(members.member(2)
                     .locks()
                     .acquire("closing", LockOptions.defaults().withTtl(Duration.ofMinutes(5))));
-            TestCluster.await(members.member(2).vertx().deployVerticle(context -> context.owner()
+            String unusedId = TestCluster.await(members.member(2).vertx().deployVerticle(context -> context.owner()
                     .eventBus()
                     .consumer("orders", order -> {})
                     .completion()));
@@ -104,7 +105,7 @@ final class FrozenMemberIT {
     }
 
     private static Cluster hazelcast(Vertx vertx) {
-        return ((HazelcastClusterManager) Contexts.clusterManager(vertx))
+        return ((HazelcastClusterManager) Objects.requireNonNull(Contexts.clusterManager(vertx)))
                 .getHazelcastInstance()
                 .getCluster();
     }

@@ -49,7 +49,7 @@ final class ExpelLimit implements InitialMembershipListener {
     @Override
     public void memberRemoved(MembershipEvent event) {}
 
-    private void compare(Member other) {
+    void compare(Member other) {
         String published = other.getAttribute(ATTRIBUTE);
         long seconds =
                 published != null && published.matches("\\d{1,10}") ? Long.parseLong(published) : OF_A_NODE.toSeconds();
