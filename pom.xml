@@ -853,6 +853,11 @@
                   <pattern>vertx.</pattern>
                   <shadedPattern>dev.carabiner.shaded.vertx.</shadedPattern>
                 </relocation>
+                <!-- Netty then finds no flight recorder, whose listener would keep the class loader for ever. -->
+                <relocation>
+                  <pattern>jdk.jfr</pattern>
+                  <shadedPattern>dev.carabiner.shaded.absent.jfr</shadedPattern>
+                </relocation>
               </relocations>
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>

@@ -70,9 +70,14 @@ final class RedeployIT {
         String port = TestCluster.freePorts(1).remove().toString();
         FutureTask<WeakReference<ClassLoader>> deployment =
                 new FutureTask<>(() -> deploy(Path.of("target", "carabiner.jar"), WithMember.class, port));
-        new Thread(deployment).start();
+        System.setProperty("io.netty.jfr.enabled", "false"); // As the manual says.
+        try {
+            new Thread(deployment).start();
 
-        awaitCollected(deployment.get());
+            awaitCollected(deployment.get());
+        } finally {
+            System.clearProperty("io.netty.jfr.enabled");
+        }
     }
 
     @SuppressWarnings("unchecked") // The same class, from another loader.

@@ -12,7 +12,7 @@ import java.lang.reflect.Field;
 /**
  * The server and the client of the event bus. Both can take new certificates while they are open,
  * but Vert.x shows neither, and copies their options through JSON, which loses all that could
- * change later. So this class reads two private fields of Vert.x. No other class does.
+ * change later. So this class reads two private fields of Vert.x.
  */
 final class EventBusEnds {
     private static final Logger LOG = System.getLogger(EventBusEnds.class.getName());

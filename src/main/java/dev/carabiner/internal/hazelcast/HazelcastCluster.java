@@ -415,7 +415,7 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
     private Future<Void> leaveHazelcast() {
         Promise<Void> left = Contexts.promise(vertx());
         super.leave(left::complete);
-        return left.future();
+        return left.future().andThen(out -> ThrottlingThread.stop(this));
     }
 
     /**

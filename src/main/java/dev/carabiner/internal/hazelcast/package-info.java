@@ -24,7 +24,7 @@
  *       within seconds ({@link RegistrationRepair}).
  *   <li>In an application, Hazelcast expels members and gives up calls no sooner than with the stock
  *       manager ({@link ExpelLimit}). Lock requests avoid a frozen member ({@link GatewayRoutes}).
- *   <li>{@link EventBusEnds} alone uses private fields of Vert.x.
+ *   <li>Only {@link EventBusEnds} and {@link ThrottlingThread} use private fields of Vert.x.
  * </ul>
  */
 @NullMarked

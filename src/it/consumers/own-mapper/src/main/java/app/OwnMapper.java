@@ -18,9 +18,6 @@ import java.util.Map;
 public final class OwnMapper {
     private OwnMapper() {}
 
-    /** Only the mapper of the application can write this. */
-    public record Order(long id) {}
-
     public static void main(String[] args) {
         Locale.setDefault(Locale.forLanguageTag("tr-TR-u-nu-arab")); // A dotless i, and other digits.
         DatabindCodec.mapper()
@@ -34,7 +31,7 @@ public final class OwnMapper {
                 .await();
         CarabinerClient client = CarabinerClient.connect(first.vertx(), ClientOptions.of(second.http()))
                 .await();
-        JsonObject metadata = JsonObject.of("order", new Order(42));
+        JsonObject metadata = JsonObject.of("order", JsonObject.of("id", 42L));
         client.call("lock.acquire", JsonObject.of("lock", "caf\u00e9", "wait", 60_000L, "metadata", metadata))
                 .await();
 
