@@ -61,10 +61,11 @@ public final class Shop {
                 .<String>request("cashier", "order")
                 .onComplete(reply -> request.end(reply.body()), request::fail));
         router.route("/nodes")
-                .blockingHandler(request -> request.end(
-                        manager.getHazelcastInstance().getPartitionService().isClusterSafe()
-                                ? Integer.toString(manager.getNodes().size())
-                                : "migrating"));
+                .handler(request ->
+                        request.end(Integer.toString(manager.getNodes().size())));
+        router.route("/safe")
+                .blockingHandler(request -> request.end(Boolean.toString(
+                        manager.getHazelcastInstance().getPartitionService().isClusterSafe())));
         int port = vertx.createHttpServer()
                 .requestHandler(router)
                 .listen(0, "127.0.0.1")

@@ -138,7 +138,10 @@ final class StockComparisonIT {
         TestCluster.awaitUntil(
                 "one cluster with its backups, and a cashier",
                 TestJvm.TIMEOUT,
-                () -> askAll("/nodes").allMatch(all::equals) && cashiers() > 0);
+                () -> askAll("/nodes").allMatch(all::equals)
+                        // Not before, because this would wait two minutes for a killed member.
+                        && askAll("/safe").allMatch("true"::equals)
+                        && cashiers() > 0);
     }
 
     private int cashiers() {
