@@ -1,5 +1,6 @@
 package dev.carabiner.internal.lock.owner;
 
+import dev.carabiner.MemberState;
 import dev.carabiner.internal.base.timing.Deadlines;
 import dev.carabiner.internal.base.timing.Pacer;
 import dev.carabiner.internal.lock.LockObserver;
@@ -112,7 +113,12 @@ public final class LaneContext {
     }
 
     LaneInbox newInbox() {
-        return new LaneInbox(watermarks, inboxes, ticker::nanoTime);
+        return new LaneInbox(watermarks, inboxes, ticker::nanoTime, this::isDraining);
+    }
+
+    private boolean isDraining(String id) {
+        return ring.view().members().stream()
+                .anyMatch(member -> member.id().equals(id) && member.state() == MemberState.LEAVING);
     }
 
     /** Returns the size of the commands that wait in all lanes. */

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
  * The bounded queue of commands for the next batch of a shard. It follows the ordering rule (see
@@ -38,6 +39,7 @@ final class LaneInbox {
     private final Watermarks watermarks;
     private final InboxMemory memory;
     private final LongSupplier clock;
+    private final Predicate<String> isDraining;
 
     // Owned by the coordination context.
     private final ArrayDeque<Slot> slots = new ArrayDeque<>();
@@ -67,7 +69,8 @@ final class LaneInbox {
         }
     }
 
-    LaneInbox(Watermarks watermarks, InboxMemory memory, LongSupplier clock) {
+    LaneInbox(Watermarks watermarks, InboxMemory memory, LongSupplier clock, Predicate<String> isDraining) {
+        this.isDraining = isDraining;
         this.clock = clock;
         this.sweptNanos = clock.getAsLong();
         this.watermarks = watermarks;
@@ -90,8 +93,7 @@ final class LaneInbox {
         }
         Slot slot = new Slot(command);
         Slot earlier = slot.retryKey.map(byRetryKey::get).orElse(null);
-        if (earlier != null
-                && earlier.command.origin().number() < command.origin().number()) {
+        if (earlier != null && replaces(command, earlier.command)) {
             count(earlier, -1);
             earlier.command = command;
             earlier.bytes = slot.bytes;
@@ -104,6 +106,13 @@ final class LaneInbox {
             slots.add(register(slot));
         }
         return Optional.empty();
+    }
+
+    /** A member that drains sends its callers away. Only its earlier reclaims have their tickets. */
+    private boolean replaces(LockCommand command, LockCommand earlier) {
+        return earlier.origin().number() < command.origin().number()
+                && !(command instanceof LockCommand.Reclaim
+                        && isDraining.test(command.origin().coordinator()));
     }
 
     /**

@@ -26,7 +26,7 @@ public final class InboxQueues {
     }
 
     private static LaneInbox filled(List<LeaseOp> arrivals) {
-        LaneInbox inbox = new LaneInbox(new Watermarks(LockLimits.DEFAULT), new InboxMemory(0), () -> 0);
+        LaneInbox inbox = new LaneInbox(new Watermarks(LockLimits.DEFAULT), new InboxMemory(0), () -> 0, id -> false);
         for (int i = 0; i < arrivals.size(); i++) {
             assertThat(inbox.offer(arrivals.get(i).command(new AttemptId("c", i + 1))))
                     .isEmpty();

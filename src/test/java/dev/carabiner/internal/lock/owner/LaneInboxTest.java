@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Test;
 final class LaneInboxTest {
     private final ManualTime time = new ManualTime();
     private final InboxMemory memory = new InboxMemory(0);
-    private final LaneInbox inbox = new LaneInbox(new Watermarks(LockLimits.DEFAULT), memory, time::nanoTime);
+    private final LaneInbox inbox =
+            new LaneInbox(new Watermarks(LockLimits.DEFAULT), memory, time::nanoTime, "draining"::equals);
     private long attempts;
 
     private AttemptId next() {
@@ -123,7 +124,8 @@ final class LaneInboxTest {
         assertThat(taken * 1_000L).isBetween(memory.limitBytes / 2, memory.limitBytes);
 
         offer(release("other"));
-        assertThat(new LaneInbox(new Watermarks(LockLimits.DEFAULT), memory, time::nanoTime).offer(acquire(0, 0)))
+        assertThat(new LaneInbox(new Watermarks(LockLimits.DEFAULT), memory, time::nanoTime, "draining"::equals)
+                        .offer(acquire(0, 0)))
                 .isEmpty();
         assertThat(inbox.drain()).hasSize(taken + 1);
         assertThat(memory.bytes).isLessThan(2_000);
@@ -140,5 +142,16 @@ final class LaneInboxTest {
 
         assertThat(inbox.size()).isLessThan(10_000);
         assertThat(inbox.next(1)).containsExactly(wait);
+    }
+
+    @Test
+    void offer_ofReclaimsOfAMemberThatDrains_keepsTheEarlierOne() {
+        List<LockCommand> rounds = List.of(
+                new LockCommand.Reclaim(new AttemptId("draining", 1), new MessagePart(0, 1), List.of()),
+                new LockCommand.Reclaim(new AttemptId("draining", 2), new MessagePart(0, 1), List.of()));
+
+        rounds.forEach(this::offer);
+
+        assertThat(inbox.next(1_000)).isEqualTo(rounds);
     }
 }
