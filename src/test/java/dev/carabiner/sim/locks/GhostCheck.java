@@ -21,7 +21,7 @@ public final class GhostCheck implements LockCheck {
      */
     private static final long BOUND_NANOS = 4_000_000_000L;
 
-    /** A member that ends so soon after a call may have had no time to undo its grant. */
+    /** A member that ends so soon after a call, or after its late grant, may have had no time to undo it. */
     private static final long UNDO_NANOS = 10_000_000_000L;
 
     private final boolean promptly;
@@ -36,9 +36,7 @@ public final class GhostCheck implements LockCheck {
         Map<LeaseKey, Long> ended = new LinkedHashMap<>();
         for (Call call : history.calls()) {
             if (call.kind == Call.Kind.ACQUIRE) {
-                long endNanos = endedWithoutGrant(call);
-                boolean mustUndo = endNanos < Long.MAX_VALUE && !history.isGone(call.member, endNanos + UNDO_NANOS);
-                ended.merge(call.key, mustUndo ? endNanos : Long.MAX_VALUE, Math::max);
+                ended.merge(call.key, endedWithoutGrant(call), Math::max);
             }
         }
         Map<LeaseKey, List<Asked>> commands = history.commandsByKey();
@@ -46,13 +44,20 @@ public final class GhostCheck implements LockCheck {
             LeaseKey key = end.getKey();
             if (end.getValue() < Long.MAX_VALUE && (promptly || isForgotten(commands.getOrDefault(key, List.of())))) {
                 Optional<Stand> held = standing(history, key, end.getValue());
-                if (held.isPresent()) {
+                if (held.isPresent() && hadTimeToUndo(history, key, held.get())) {
                     return Optional.of(key + " stands in " + held.get() + ", though the last that its caller "
                             + "heard of it was a no, at " + LockHistory.seconds(end.getValue()));
                 }
             }
         }
         return Optional.empty();
+    }
+
+    private static boolean hadTimeToUndo(LockHistory history, LeaseKey key, Stand grant) {
+        return history.calls().stream()
+                .filter(call -> call.kind == Call.Kind.ACQUIRE && call.key.equals(key))
+                .noneMatch(call ->
+                        history.isGone(call.member, Math.max(endedWithoutGrant(call), grant.atNanos()) + UNDO_NANOS));
     }
 
     /**

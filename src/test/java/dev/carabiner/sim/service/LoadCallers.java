@@ -122,6 +122,10 @@ final class LoadCallers {
         return requests;
     }
 
+    boolean sharesMemberWith(LoadCallers others) {
+        return context.equals(others.context);
+    }
+
     boolean isServed() {
         return open == 0;
     }

@@ -246,7 +246,11 @@ final class LoadSimulation {
         check("QueuedBytes", mostQueuedBytes, WINDOW_BYTES_LIMIT + mostQueuedWaits * WAIT_BYTES_LIMIT);
         check("CommandsARequest", commands, COMMANDS_A_REQUEST_LIMIT);
         check("BystanderWait", bystander.longestWait(), BYSTANDER_TIMEOUT);
-        check("BystanderRelease", bystander.longestRelease(), BYSTANDER_TIMEOUT);
+        // A member sends its releases in order, so one can wait behind all of the crowd's.
+        check(
+                "BystanderRelease",
+                bystander.longestRelease(),
+                bystander.sharesMemberWith(crowd) ? DILIGENT.ttl() : BYSTANDER_TIMEOUT);
         crowd.checkOrder();
         if (!violations.isEmpty()) {
             throw new LockSimulation.Violation(
