@@ -137,7 +137,7 @@ final class RuleMutants {
                     edit(
                             ADMISSION,
                             "enqueue(wait.request(), wait.ticket(),",
-                            "enqueue(wait.request(), soft.nextTicket(lock),")),
+                            "enqueue(wait.request(), soft.nextTicket(wait.request().key().lock()),")),
             Mutant.of(
                     "newcomers of another mode end an older wait",
                     "First come, first granted, for all waits reclaimed within the reclaim period.",
