@@ -1,5 +1,6 @@
 package dev.carabiner.sim;
 
+import java.util.function.Supplier;
 import dev.carabiner.internal.ports.Ticker;
 import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.vertx.ContextTimers;
@@ -16,6 +17,7 @@ import java.util.List;
  */
 public final class SimContext implements Timers, Ticker {
     private static final long WALL_START_MILLIS = 1_800_000_000_000L;
+private static final Duration TIME_SLICE = Duration.ofMillis(10);
 
     /** The events that are due now; kept by the scheduler. */
     final Deque<SimScheduler.Event> due = new ArrayDeque<>();
@@ -28,6 +30,8 @@ public final class SimContext implements Timers, Ticker {
     private final List<Stop> stops = new ArrayList<>();
     private Duration wallOffset = Duration.ZERO;
     private long taskNanos;
+private Supplier<Duration> throttle = () -> Duration.ZERO;
+private long sliceEndNanos;
     private long busyUntilNanos;
     private long pausedNanos;
     private boolean paused;
@@ -119,9 +123,14 @@ public final class SimContext implements Timers, Ticker {
         busyUntilNanos = Math.max(busyUntilNanos, scheduler.nowNanos()) + nanos;
     }
 
-    void beginTask() {
-        work(taskNanos);
-    }
+    /** Lets this loop wait so long for a processor after each slice of 10 ms, as under a CPU quota. */
+public void throttle(Supplier<Duration> wait) { throttle = wait; }
+
+void beginTask() { work(taskNanos);
+if (scheduler.nowNanos() >= sliceEndNanos) {
+busyUntilNanos += throttle.get().toNanos();
+sliceEndNanos = busyUntilNanos + TIME_SLICE.toNanos();
+}}
 
     long busyNanos() {
         return busyUntilNanos - scheduler.nowNanos();

@@ -14,12 +14,12 @@ import java.util.Set;
  * detection time-out, and returns when it can be reached again.
  */
 public final class SimEngine {
-    private static final Duration NEWS = Duration.ofMillis(500);
-    private static final Duration DETECTION = Duration.ofSeconds(5);
 
     private final SimScheduler scheduler;
     private final SimNetwork network;
     private final Map<String, Observer> observers = new LinkedHashMap<>();
+private Duration news = Duration.ofMillis(500);
+private Duration detection = Duration.ofSeconds(5);
 
     private static final class Observer {
         final SimContext context;
@@ -33,8 +33,10 @@ public final class SimEngine {
 
     public SimEngine(SimScheduler scheduler, SimNetwork network) {
         this.scheduler = scheduler;
-        this.network = network;
-    }
+        this.network = network; }
+
+/** Replaces the worst delays by those of production without stalls: a new dial, and a silence of 1.6 s. */
+public void detectAsUsual(Duration roundTrip) { news = roundTrip.multipliedBy(2); detection = Duration.ofMillis(1_600); }
 
     /**
      * Adds a new member to the cluster. Its own list is complete at once, because a joining member
@@ -45,9 +47,9 @@ public final class SimEngine {
         Observer self = new Observer(context);
         observers.put(id, self);
         observers.keySet().stream().filter(other -> sees(id, other)).forEach(self.live::add);
-        lookAgain(id, Duration.ZERO, NEWS);
+        lookAgain(id, Duration.ZERO, news);
         // A member that is paused at the moment looks alive to a new member at first.
-        scheduler.world().runAfter(DETECTION, () -> lookAgain(id, Duration.ZERO, NEWS));
+        scheduler.world().runAfter(detection, () -> lookAgain(id, Duration.ZERO, news));
         return () -> Set.copyOf(self.live);
     }
 
@@ -60,7 +62,7 @@ public final class SimEngine {
     public void kill(String id) {
         observer(id).context.kill();
         network.mesh().killed(id);
-        lookAgain(id, Duration.ZERO, NEWS);
+        lookAgain(id, Duration.ZERO, news);
     }
 
     /**
@@ -70,25 +72,25 @@ public final class SimEngine {
     public void pause(String id) {
         observer(id).context.pause();
         network.mesh().paused(id);
-        lookAgain(id, DETECTION, DETECTION.plus(NEWS));
+        lookAgain(id, detection, detection.plus(news));
     }
 
     public void resume(String id) {
         observer(id).context.resume();
-        lookAgain(id, Duration.ZERO, NEWS);
+        lookAgain(id, Duration.ZERO, news);
     }
 
     /** Cuts these members off from all others. */
     public void cutOff(Set<String> ids) {
         network.cutOff(ids);
-        ids.forEach(id -> lookAgain(id, DETECTION, DETECTION.plus(NEWS)));
+        ids.forEach(id -> lookAgain(id, detection, detection.plus(news)));
     }
 
     public void heal() {
         network.heal();
         observers.forEach((id, observer) -> {
             if (!observer.context.isKilled()) {
-                lookAgain(id, Duration.ZERO, NEWS);
+                lookAgain(id, Duration.ZERO, news);
             }
         });
     }
@@ -151,6 +153,6 @@ public final class SimEngine {
      */
     private boolean isHeard(String subject) {
         SimContext context = observer(subject).context;
-        return !context.isKilled() && context.pausedFor().compareTo(DETECTION) < 0;
+        return !context.isKilled() && context.pausedFor().compareTo(detection) < 0;
     }
 }

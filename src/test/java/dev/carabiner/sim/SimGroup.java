@@ -109,6 +109,8 @@ public final class SimGroup {
 
         private final StallTimeout stalls;
         private Duration timeout = StallTimeout.SHORTEST;
+private Optional<String> leader = Optional.empty();
+private Runnable onNewLeader = () -> {};
 
         Seat(String id, SimContext context, Optional<SimJournal> journal) {
             this.stalls = new StallTimeout(context.nanoTime());
@@ -145,6 +147,7 @@ public final class SimGroup {
                 events.reached("a longer time-out after a stall");
             }
             timeout = Duration.ofNanos(nanos);
+if (!leader.equals(consensus.leader())) { leader = consensus.leader(); onNewLeader.run(); }
         }
 
         /** This member, and the others that a dial reaches. */
@@ -359,7 +362,7 @@ public final class SimGroup {
         byVoter.put(seat.voter, seat);
     }
 
-    private static String host(String id) {
+    static String host(String id) {
         return VoterIds.nameOf(id).orElseGet(() -> id.split("#", -1)[0]);
     }
 
@@ -406,7 +409,9 @@ public final class SimGroup {
         };
     }
 
-    void killed(String id) {
+    void onNewLeader(String id, Runnable listener) { seat(id).onNewLeader = listener; }
+
+void killed(String id) {
         Optional.ofNullable(members.remove(id)).ifPresent(seat -> byVoter.remove(seat.voter));
     }
 

@@ -202,6 +202,7 @@ public final class SimMembers {
                 settings.with(settings.nameWait(), settings.formatDelay(), spreadsLocks),
                 new MembershipPorts(register.port(id, context), context, context, live, hints.port(id)));
         engine.onChange(id, membership::membersChanged);
+group.ifPresent(here -> here.onNewLeader(id, membership::membersChanged));
         membership.onChange(this::countPlacement);
         hints.listen(id, membership::hint);
         SimMember member = new SimMember(name, id, context, membership, membership.start(), self.format());

@@ -32,6 +32,7 @@ public final class SimMesh {
     private final Map<String, Consumer<String>> listeners = new HashMap<>();
     private final Map<String, Map<String, End>> ends = new LinkedHashMap<>();
     private double closing;
+private double silentDeaths = 0.2;
     private int queue = 1_000;
 
     /** What one member has of its connection to another. */
@@ -78,7 +79,10 @@ public final class SimMesh {
         listeners.merge(id, listener, Consumer::andThen);
     }
 
-    /** Sends a frame: runs {@code arrival} at the receiver, unless it is lost. */
+    /** Lets each death close its sockets, as {@code kill -9} does. */
+public void killOnlyProcesses() { silentDeaths = 0; }
+
+/** Sends a frame: runs {@code arrival} at the receiver, unless it is lost. */
     public void send(String from, String to, Runnable arrival) {
         if (from.equals(to)) {
             context(to).run(arrival);
@@ -99,7 +103,7 @@ public final class SimMesh {
             return;
         }
         stream.flying++;
-        long at = Math.max(stream.lastArrivalNanos + 1, scheduler.nowNanos() + nanos(network.delay()));
+        long at = Math.max(stream.lastArrivalNanos + 1, scheduler.nowNanos() + nanos(delay(sender)));
         stream.lastArrivalNanos = at;
         End receiver = opposite(sender);
         later(receiver, Duration.ofNanos(at - scheduler.nowNanos()), () -> {
@@ -133,12 +137,12 @@ public final class SimMesh {
         end.dialling = true;
         SimContext peer = network.node(end.peer);
         if (peer == null || peer.isKilled()) {
-            later(end, network.delay(), () -> fail(end, attempt));
+            later(end, delay(end), () -> fail(end, attempt));
             return;
         }
         later(end, CONNECT_TIMEOUT, () -> fail(end, attempt));
         if (isOpen(end)) {
-            later(opposite(end), network.delay(), () -> accept(end, attempt));
+            later(opposite(end), delay(end), () -> accept(end, attempt));
         }
     }
 
@@ -161,7 +165,7 @@ public final class SimMesh {
             return; // Of two members that dial each other, the first by name goes on.
         }
         // The dialler hears of the connection first, and then gets the frames on it.
-        Duration delay = network.delay();
+        Duration delay = delay(own);
         connection.from(own.self).lastArrivalNanos = scheduler.nowNanos() + nanos(delay);
         use(own, connection);
         later(dialler, delay, () -> {
@@ -193,7 +197,7 @@ public final class SimMesh {
         End end = end(one, other);
         if (end.current != null) {
             breakUp(end.current, end);
-            later(end, network.delay(), () -> notice(end));
+            later(end, delay(end), () -> notice(end));
         }
     }
 
@@ -220,14 +224,14 @@ public final class SimMesh {
     private void breakUp(SimConnection connection, End end) {
         lose(connection, end);
         End other = opposite(end);
-        Duration delay = isOpen(end) ? network.delay() : detection();
+        Duration delay = isOpen(end) ? delay(end) : detection();
         later(other, delay, () -> notice(other));
     }
 
     /** Loses any number of the last frames of both directions. */
     private void lose(SimConnection connection, End end) {
         for (String sender : List.of(end.self, end.peer)) {
-            Duration kept = scheduler.chance(0.5) ? Duration.ZERO : network.delay();
+            Duration kept = scheduler.chance(0.5) ? Duration.ZERO : delay(end);
             connection.end(sender, scheduler.nowNanos() + nanos(kept));
         }
     }
@@ -260,7 +264,7 @@ public final class SimMesh {
                 giveUpIf(current::isBlocked, opposite(end));
             } else if (passes && incoming.isBlocked()) {
                 incoming.unblock();
-                later(end, network.delay(), incoming::release);
+                later(end, delay(end), incoming::release);
             }
         }
     }
@@ -283,7 +287,7 @@ public final class SimMesh {
         for (End end : all()) {
             if (end.peer.equals(id) && end.current != null) {
                 lose(end.current, end);
-                later(end, scheduler.chance(0.2) ? detection() : network.delay(), () -> notice(end));
+                later(end, scheduler.chance(silentDeaths) ? detection() : delay(end), () -> notice(end));
             }
         }
     }
@@ -302,7 +306,9 @@ public final class SimMesh {
         return network.passes(end.self, end.peer) && network.passes(end.peer, end.self);
     }
 
-    private Duration detection() {
+    private Duration delay(End end) { return network.delay(end.self, end.peer); }
+
+private Duration detection() {
         return scheduler.between(LEAST_DETECTION, MOST_DETECTION);
     }
 

@@ -17,6 +17,7 @@ public final class SimNetwork {
     private final Map<String, SimContext> nodes = new HashMap<>();
     private final Set<String> minority = new HashSet<>();
     private final Set<Link> cut = new HashSet<>();
+private final Map<Link, Duration> distances = new HashMap<>();
     private double lateness;
     private Duration late = Duration.ZERO;
     private Weather weather = Weather.FAIR;
@@ -44,7 +45,13 @@ public final class SimNetwork {
         weather = next;
     }
 
-    private record Link(String from, String to) {}
+    /** Adds this round trip to the link between two hosts, for all their processes. */
+public void roundTrip(String host, String otherHost, Duration roundTrip) {
+distances.put(new Link(host, otherHost), roundTrip.dividedBy(2));
+distances.put(new Link(otherHost, host), roundTrip.dividedBy(2));
+}
+
+private record Link(String from, String to) {}
 
     /**
      * Makes this part of all messages late, by up to {@code most}, as after an outage or in a queue
@@ -110,7 +117,11 @@ public final class SimNetwork {
         return scheduler.between(weather.least(), weather.most());
     }
 
-    /** Sends a message: runs {@code arrival} at the receiver once, twice, or never. */
+    Duration delay(String from, String to) {
+return distances.isEmpty() ? delay() : delay().plus(distances.getOrDefault(new Link(SimGroup.host(from), SimGroup.host(to)), Duration.ZERO));
+}
+
+/** Sends a message: runs {@code arrival} at the receiver once, twice, or never. */
     void send(String from, String to, Runnable arrival) {
         SimContext receiver = nodes.get(to);
         boolean lost = scheduler.chance(weather.loss());
@@ -125,7 +136,7 @@ public final class SimNetwork {
     }
 
     private void arrive(String from, String to, SimContext receiver, Runnable arrival) {
-        Duration delay = scheduler.chance(lateness) ? scheduler.between(Duration.ZERO, late) : delay();
+        Duration delay = scheduler.chance(lateness) ? scheduler.between(Duration.ZERO, late) : delay(from, to);
         receiver.runAfter(delay, () -> {
             if (passes(from, to)) {
                 arrival.run();
