@@ -67,6 +67,10 @@ cluster:
   # unreachable, there will be two clusters, and a lock can be granted twice.
   form: false
 
+  # Among healthy voters, one with the highest priority leads: 0 to 100. Cost: it wins over distance, and the lead moves
+  # back after each restart of that voter.
+  priority: 0
+
   # The silence after which Hazelcast expels a member: 5s to 1h, in whole seconds. Locks do not depend on it. Default: 5s
   # in `carabiner node`, and 60s in an application. The shortest value in a cluster can win, so set 60s if applications
   # are members too. Cost of less: a pause can undo writes to their shared maps, and run their HA verticles twice. Cost

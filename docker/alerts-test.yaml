@@ -242,6 +242,19 @@ tests:
           - {labels: '{alertname="CarabinerVoterSlow", severity="warning", job="a", voter="node-3"}', value: 1}
       - {expr: *firing, eval_time: 10m, exp_samples: []}
 
+  - name: a voter is starved for a moment
+    interval: 1m
+    input_series:
+      - {series: 'carabiner_build_info{job="a", instance="1"}', values: 1x60}
+      - {series: 'carabiner_raft_voter_starved{job="a", instance="1", voter="node-3"}', values: 0x5 1 0x20}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 5m, exp_samples: []}
+      - expr: *firing
+        eval_time: 8m
+        exp_samples:
+          - {labels: '{alertname="CarabinerVoterStarved", severity="warning", job="a", voter="node-3"}', value: 1}
+      - {expr: *firing, eval_time: 13m, exp_samples: []}
+
   - name: timers become late
     interval: 1m
     input_series:

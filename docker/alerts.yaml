@@ -71,6 +71,12 @@ groups:
         annotations:
           summary: 'The disk of the voter {{ $labels.voter }} is slow'
           description: The cluster works around one slow disk, but every grant waits for it if another voter fails. Repair the disk, or move the member.
+      - alert: CarabinerVoterStarved
+        expr: max by (job, voter) (max_over_time(carabiner_raft_voter_starved[5m])) == 1
+        labels: {severity: warning}
+        annotations:
+          summary: 'The voter {{ $labels.voter }} lacks processor time'
+          description: A starved leader gives way, and may look healthy afterward. Raise its CPU limit, or move the member.
       - alert: CarabinerEntityStuck
         expr: carabiner_entity_oldest_step_seconds > 60
         labels: {severity: warning}

@@ -32,6 +32,7 @@ public final class CarabinerOptions {
     private final Cluster cluster;
     private final List<String> serializable;
     private final Duration expelAfter;
+    private final int priority;
     private final Optional<Path> dataDir;
     private final Http http;
     private final AuthOptions auth;
@@ -82,6 +83,7 @@ public final class CarabinerOptions {
         this.serializable = settings.entries(OptionKey.CLUSTER_SERIALIZABLE, 100, JavaNames::name, JavaNames.EXPECTED);
         this.expelAfter =
                 settings.wholeSeconds(OptionKey.CLUSTER_EXPEL_AFTER, Duration.ofSeconds(5), Duration.ofHours(1));
+        this.priority = settings.integer(OptionKey.CLUSTER_PRIORITY, 0, 100);
         this.dataDir = settings.directory(OptionKey.DATA_DIR);
         this.insecure = settings.flag(OptionKey.INSECURE);
         this.auth = AuthOptions.of(settings);
@@ -276,6 +278,11 @@ public final class CarabinerOptions {
         return expelAfter;
     }
 
+    /** Returns {@code cluster.priority}: among healthy voters, one with the highest priority leads. */
+    public int priority() {
+        return priority;
+    }
+
     /** Returns the directory in which the member keeps its journal; empty if it keeps nothing on disk. */
     public Optional<Path> dataDir() {
         return dataDir;
@@ -391,6 +398,7 @@ public final class CarabinerOptions {
                 cluster,
                 serializable,
                 expelAfter,
+                priority,
                 dataDir,
                 http,
                 auth,

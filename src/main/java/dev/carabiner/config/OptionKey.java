@@ -86,6 +86,12 @@ enum OptionKey {
             "forms a cluster if none is found, without waiting for the others in `cluster.join`. Use it on"
                     + " one member, for one start (`--form`)",
             "if the cluster is running but unreachable, there will be two, and a lock can be granted twice"),
+    CLUSTER_PRIORITY(
+            "cluster.priority",
+            "0",
+            "0 to 100",
+            "among healthy voters, one with the highest priority leads",
+            "it wins over distance, and the lead moves back after each restart of that voter"),
     CLUSTER_EXPEL_AFTER(
             "cluster.expelAfter",
             "60s",

@@ -1,6 +1,5 @@
 package dev.carabiner.sim;
 
-import java.util.function.Supplier;
 import dev.carabiner.internal.ports.Ticker;
 import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.vertx.ContextTimers;
@@ -10,6 +9,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.Supplier;
 
 /**
  * One life of a member: an event loop, its timers, and clocks that are slightly wrong. A test can
@@ -17,7 +18,7 @@ import java.util.List;
  */
 public final class SimContext implements Timers, Ticker {
     private static final long WALL_START_MILLIS = 1_800_000_000_000L;
-private static final Duration TIME_SLICE = Duration.ofMillis(10);
+    private static final Duration TIME_SLICE = Duration.ofMillis(10);
 
     /** The events that are due now; kept by the scheduler. */
     final Deque<SimScheduler.Event> due = new ArrayDeque<>();
@@ -30,8 +31,9 @@ private static final Duration TIME_SLICE = Duration.ofMillis(10);
     private final List<Stop> stops = new ArrayList<>();
     private Duration wallOffset = Duration.ZERO;
     private long taskNanos;
-private Supplier<Duration> throttle = () -> Duration.ZERO;
-private long sliceEndNanos;
+    private long workedNanos;
+    private Supplier<Duration> throttle = () -> Duration.ZERO;
+    private long sliceEndNanos;
     private long busyUntilNanos;
     private long pausedNanos;
     private boolean paused;
@@ -108,6 +110,11 @@ private long sliceEndNanos;
                         .toMillis();
     }
 
+    @Override
+    public OptionalLong processorNanos() {
+        return OptionalLong.of(workedNanos);
+    }
+
     /** Shifts the wall clock by this offset from now on. */
     public void shiftWallClock(Duration offset) {
         wallOffset = offset;
@@ -120,17 +127,22 @@ private long sliceEndNanos;
 
     /** Keeps this event loop busy for so much longer. Its later tasks, messages and timers wait, in order. */
     public void work(long nanos) {
+        workedNanos += nanos;
         busyUntilNanos = Math.max(busyUntilNanos, scheduler.nowNanos()) + nanos;
     }
 
     /** Lets this loop wait so long for a processor after each slice of 10 ms, as under a CPU quota. */
-public void throttle(Supplier<Duration> wait) { throttle = wait; }
+    public void throttle(Supplier<Duration> wait) {
+        throttle = wait;
+    }
 
-void beginTask() { work(taskNanos);
-if (scheduler.nowNanos() >= sliceEndNanos) {
-busyUntilNanos += throttle.get().toNanos();
-sliceEndNanos = busyUntilNanos + TIME_SLICE.toNanos();
-}}
+    void beginTask() {
+        work(taskNanos);
+        if (scheduler.nowNanos() >= sliceEndNanos) {
+            busyUntilNanos += throttle.get().toNanos();
+            sliceEndNanos = busyUntilNanos + TIME_SLICE.toNanos();
+        }
+    }
 
     long busyNanos() {
         return busyUntilNanos - scheduler.nowNanos();

@@ -2,6 +2,7 @@ package dev.carabiner.sim;
 
 import dev.carabiner.internal.consensus.Consensus;
 import dev.carabiner.internal.consensus.ForeignFloor;
+import dev.carabiner.internal.consensus.group.ConsensusStatus;
 import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
 import dev.carabiner.internal.consensus.seat.ConsensusListener;
 import dev.carabiner.internal.consensus.seat.LogLimits;
@@ -14,6 +15,7 @@ import dev.carabiner.internal.consensus.voters.Location;
 import dev.carabiner.internal.consensus.voters.OpenContacts;
 import dev.carabiner.internal.consensus.voters.VoterPlan;
 import dev.carabiner.internal.mesh.StallTimeout;
+import dev.carabiner.internal.ports.Distances;
 import dev.carabiner.internal.ports.LiveMembers;
 import dev.carabiner.internal.ports.MemberBus;
 import dev.carabiner.internal.ports.Register;
@@ -34,6 +36,7 @@ import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
@@ -70,6 +73,7 @@ public final class SimGroup {
     private final Set<String> failing = new HashSet<>();
     private final Set<String> leaving = new HashSet<>();
     private final Set<String> moved = new HashSet<>();
+    private final Map<String, Integer> priorities = new HashMap<>();
     private OptionalLong firstFloor = OptionalLong.empty();
     private LogLimits logLimits = LOG_LIMITS;
     private boolean movesTheLead = true;
@@ -109,8 +113,10 @@ public final class SimGroup {
 
         private final StallTimeout stalls;
         private Duration timeout = StallTimeout.SHORTEST;
-private Optional<String> leader = Optional.empty();
-private Runnable onNewLeader = () -> {};
+        private Optional<String> leader = Optional.empty();
+        private Runnable onNewLeader = () -> {};
+        private List<String> followers = List.of();
+        private Distances distances = Distances.NONE;
 
         Seat(String id, SimContext context, Optional<SimJournal> journal) {
             this.stalls = new StallTimeout(context.nanoTime());
@@ -147,13 +153,24 @@ private Runnable onNewLeader = () -> {};
                 events.reached("a longer time-out after a stall");
             }
             timeout = Duration.ofNanos(nanos);
-if (!leader.equals(consensus.leader())) { leader = consensus.leader(); onNewLeader.run(); }
+            distances = consensus.distances().withIds(SimGroup.this::processOf);
+            boolean isNews = !leader.equals(consensus.leader()) || !followers.containsAll(consensus.followers());
+            leader = consensus.leader();
+            followers = consensus.followers();
+            if (isNews) {
+                onNewLeader.run();
+            }
         }
 
         /** This member, and the others that a dial reaches. */
         private Stream<Seat> reachable() {
             return members.values().stream()
                     .filter(seat -> seat == this || (!seat.context.isPaused() && network.connects(id, seat.id)));
+        }
+
+        @Override
+        public int priority() {
+            return priorities.getOrDefault(host(id), 0);
         }
 
         @Override
@@ -317,9 +334,9 @@ if (!leader.equals(consensus.leader())) { leader = consensus.leader(); onNewLead
         movesTheLead = false;
     }
 
-    /** Returns the names of the voters that a member reports as slow, in order. */
-    public List<String> slowVoters(String id) {
-        return consensus(id).status().slow().stream()
+    /** Returns the names of the voters in one list of a member's status, in order. */
+    public List<String> named(String id, Function<ConsensusStatus, List<String>> list) {
+        return list.apply(consensus(id).status()).stream()
                 .map(SimGroup::host)
                 .sorted()
                 .toList();
@@ -328,7 +345,7 @@ if (!leader.equals(consensus.leader())) { leader = consensus.leader(); onNewLead
     /** Returns the leader; empty unless exactly one member believes that it leads. */
     public Optional<String> leader() {
         List<String> leaders = members.values().stream()
-                .filter(seat -> seat.consensus.isLeader())
+                .filter(seat -> seat.consensus.isLeader() && !seat.context.isPaused())
                 .map(seat -> seat.id)
                 .toList();
         return leaders.size() == 1 ? Optional.of(leaders.get(0)) : Optional.empty();
@@ -357,6 +374,10 @@ if (!leader.equals(consensus.leader())) { leader = consensus.leader(); onNewLead
 
     /** Adds a member. The first ones form the group. */
     void join(String id, SimContext context, Optional<SimJournal> journal) {
+        if (movesTheLead && scheduler.chance(0.3)) {
+            priority(host(id), scheduler.random().nextInt(2));
+            members.keySet().forEach(other -> network.roundTrip(host(id), host(other), Distances.FAR.multipliedBy(2)));
+        }
         Seat seat = new Seat(id, context, journal);
         members.put(id, seat);
         byVoter.put(seat.voter, seat);
@@ -398,6 +419,16 @@ if (!leader.equals(consensus.leader())) { leader = consensus.leader(); onNewLead
             }
 
             @Override
+            public Optional<String> leader() {
+                return consensus.leader().flatMap(SimGroup.this::processOf);
+            }
+
+            @Override
+            public boolean isFollowedBy(String other) {
+                return consensus.followers().contains(voterByProcess.getOrDefault(other, other));
+            }
+
+            @Override
             public boolean mayRemoveOthers() {
                 return consensus.isLeader();
             }
@@ -409,9 +440,23 @@ if (!leader.equals(consensus.leader())) { leader = consensus.leader(); onNewLead
         };
     }
 
-    void onNewLeader(String id, Runnable listener) { seat(id).onNewLeader = listener; }
+    private Optional<String> processOf(String voter) {
+        return Optional.ofNullable(byVoter.get(voter)).map(seat -> seat.id);
+    }
 
-void killed(String id) {
+    Optional<Distances> distances(String id) {
+        return Optional.ofNullable(members.get(id)).map(seat -> seat.distances);
+    }
+
+    public void priority(String host, int priority) {
+        priorities.put(host, priority);
+    }
+
+    void onNewLeader(String id, Runnable listener) {
+        seat(id).onNewLeader = listener;
+    }
+
+    void killed(String id) {
         Optional.ofNullable(members.remove(id)).ifPresent(seat -> byVoter.remove(seat.voter));
     }
 

@@ -6,6 +6,7 @@ import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.membership.Membership;
 import dev.carabiner.internal.membership.MembershipPorts;
 import dev.carabiner.internal.membership.MembershipSettings;
+import dev.carabiner.internal.ports.Distances;
 import dev.carabiner.internal.ports.LiveMembers;
 import dev.carabiner.internal.ports.RingView;
 import dev.carabiner.ring.RingHash;
@@ -95,6 +96,10 @@ public final class SimMembers {
     /** Call this on the context of the member. */
     public void prepareToLeave(SimMember member) {
         group.ifPresent(here -> here.prepareToLeave(member.id()));
+    }
+
+    public Distances distances(SimMember member) {
+        return group.flatMap(here -> here.distances(member.id())).orElse(Distances.NONE);
     }
 
     public SimScheduler scheduler() {
@@ -202,7 +207,7 @@ public final class SimMembers {
                 settings.with(settings.nameWait(), settings.formatDelay(), spreadsLocks),
                 new MembershipPorts(register.port(id, context), context, context, live, hints.port(id)));
         engine.onChange(id, membership::membersChanged);
-group.ifPresent(here -> here.onNewLeader(id, membership::membersChanged));
+        group.ifPresent(here -> here.onNewLeader(id, membership::membersChanged));
         membership.onChange(this::countPlacement);
         hints.listen(id, membership::hint);
         SimMember member = new SimMember(name, id, context, membership, membership.start(), self.format());

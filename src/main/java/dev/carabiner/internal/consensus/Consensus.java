@@ -6,6 +6,7 @@ import dev.carabiner.internal.consensus.calls.PendingOperations;
 import dev.carabiner.internal.consensus.calls.TokenFloor;
 import dev.carabiner.internal.consensus.calls.VersionedRegister;
 import dev.carabiner.internal.consensus.group.ConsensusStatus;
+import dev.carabiner.internal.consensus.group.Contenders;
 import dev.carabiner.internal.consensus.group.Departure;
 import dev.carabiner.internal.consensus.group.ForkCheck;
 import dev.carabiner.internal.consensus.group.ForwardedCalls;
@@ -35,6 +36,7 @@ import dev.carabiner.internal.consensus.voters.AbsentVoters;
 import dev.carabiner.internal.consensus.voters.OtherMembers;
 import dev.carabiner.internal.consensus.voters.PeerConnections;
 import dev.carabiner.internal.consensus.voters.VoterPlan;
+import dev.carabiner.internal.ports.Distances;
 import dev.carabiner.internal.ports.MemberBus;
 import dev.carabiner.internal.ports.Register;
 import dev.carabiner.internal.ports.Timers;
@@ -73,6 +75,7 @@ public final class Consensus {
     private final GenerationPolicy policy;
     private final Joining joining;
     private final LeaderDuties duties;
+    private final Contenders contenders;
     private final StateTransfer transfer;
     private final TokenFloor floor;
     private final Departure departure;
@@ -126,8 +129,9 @@ public final class Consensus {
         QuorumLossPolicy quorum = new QuorumLossPolicy(self, plan, others);
         this.policy = new GenerationPolicy(
                 self, plan, peers, storage, generations, others, joining, quorum, rival, this::send, transitions);
+        this.contenders = new Contenders(self, peers, others, environment, this::send);
         this.duties = new LeaderDuties(
-                self, plan, others, new AbsentVoters(plan, others, this::format), operations, this::send);
+                self, plan, others, new AbsentVoters(plan, others, this::format), operations, contenders, this::send);
         this.transfer = new StateTransfer(generations, environment, this::send);
         this.floor = new TokenFloor(operations, environment.tokens(), environment.ticker());
         this.resumption = new Resumption(plan, environment, floor, this::format);
@@ -158,7 +162,8 @@ public final class Consensus {
                 batcher,
                 this::proposeAsLeader,
                 environment.tokens(),
-                () -> seat.map(Seat::registers));
+                () -> seat.map(Seat::registers),
+                this::isLeader);
     }
 
     /**
@@ -228,6 +233,15 @@ public final class Consensus {
         return seat.isPresent() ? seat.get().leader() : announcedLeader;
     }
 
+    /** Returns the members that have announced this one as their leader. */
+    public List<String> followers() {
+        return contenders.followers();
+    }
+
+    public Distances distances() {
+        return contenders.distances();
+    }
+
     public ConsensusStatus status() {
         return statusReader.read(seat, leader());
     }
@@ -256,7 +270,7 @@ public final class Consensus {
             policy.onReply(from, reply, now());
         } else if (packet instanceof Packet.Announcement announcement) {
             onAnnouncement(from, announcement);
-        } else {
+        } else if (!contenders.receive(from, packet)) {
             onControlPacket(from, packet);
         }
     }
@@ -288,8 +302,7 @@ public final class Consensus {
             resumption.onRestarted(from);
         } else if (packet instanceof Packet.LogEnd end) {
             restart.onLogEnd(from, end, now());
-        } else if (packet instanceof Packet.DiskLag lag) {
-            others.slowVoters().onReport(from, lag, now());
+
         } else if (packet instanceof Packet.Ping ping) {
             send(from, new Packet.Pong(ping.number()));
         } else if (packet instanceof Packet.Pong pong) {
@@ -369,6 +382,7 @@ public final class Consensus {
         Generation announced = announcement.generation();
         long now = now();
         others.onAnnouncement(from, announcement, generations, now);
+        contenders.onAnnouncement(from, announcement);
         if (!generations.isPresent(announced)) {
             policy.onOtherGeneration(from, announcement, seat, now);
             return;
@@ -380,7 +394,7 @@ public final class Consensus {
             seat.ifPresent(ownSeat -> ownSeat.onLeaderGone(from));
         }
         if (fromVoter && isLeader()) {
-            duties.onAnnouncement(from, announcement, now);
+            duties.onAnnouncement(seat.orElseThrow(), from, announcement, now);
         } else if (fromVoter && seat.isEmpty() && !announcement.leader().isEmpty()) {
             announcedLeader = Optional.of(announcement.leader());
             leaderSeenNanos = now;
@@ -416,6 +430,7 @@ public final class Consensus {
         transfer.onDisconnected(peer);
         joining.onDisconnected(peer);
         others.onDisconnected(peer, now());
+        contenders.onDisconnected(peer);
         announcedLeader = announcedLeader.filter(id -> !id.equals(peer));
         seat.ifPresent(ownSeat -> ownSeat.onLeaderGone(peer));
         operations.onDisconnected(peer);
@@ -450,7 +465,7 @@ public final class Consensus {
             policy.checkQuorum(now);
         }
         generation().ifPresent(floor::raiseIfDue);
-        others.slowVoters().tick(storage.lag(), now);
+        contenders.tick(generation(), leader(), format());
         duties.tick(seat, now);
         announce();
         departure.tick(isLeaderless(now));
@@ -496,6 +511,7 @@ public final class Consensus {
      */
     public void prepareToLeave() {
         if (departure.prepare()) {
+            duties.onStopping(seat);
             announce();
         }
     }
@@ -518,6 +534,7 @@ public final class Consensus {
     /** Stops this member's part. Its operations end as unknown if they were sent, else refused. */
     public void close() {
         closed = true;
+        contenders.close();
         endSeat();
         boolean unused = storage.save(generations);
         operations.close();
@@ -633,6 +650,16 @@ public final class Consensus {
         @Override
         public boolean mayVoteFor(String voter, Packet.LogEnd candidate) {
             return restart.mayVoteFor(generation, voter, candidate, now());
+        }
+
+        @Override
+        public Duration roundTrip() {
+            return contenders.toQuorum();
+        }
+
+        @Override
+        public List<String> bestFirst(List<String> voters) {
+            return contenders.order(voters);
         }
 
         @Override

@@ -35,6 +35,7 @@ record StatusReader(
                         : others.liveness().isReachable(id) && !others.hasLeft(present, id) && !hasFailedDisk(id)),
                 voters((present, id) -> !hasLeader && others.isOut(present, id)),
                 voters((present, id) -> others.slowVoters().isSlow(id)),
+                voters((present, id) -> others.slowVoters().isStarved(id)),
                 others.partners().size() + 1,
                 plan.neededToForm(peers.founderCount()),
                 others.fresh().size() - others.partners().size(),

@@ -24,7 +24,7 @@
  *       leader for a new term of the same generation ({@code Seat}). The winner announces itself to
  *       all members, who retry their refused operations ({@code PendingOperations}). Later it
  *       replaces the failed voter by a seal ({@code VoterSelection}).
- *   <li><b>It hands over,</b> because it shuts down or another voter reaches more members
+ *   <li><b>It hands over,</b> because it shuts down or another voter is better placed
  *       ({@code LeaderDuties}). It commits a seal, which may name a preferred leader. Each voter
  *       applies the seal and takes a new seat, and the preferred leader stands for election first.
  * </ul>

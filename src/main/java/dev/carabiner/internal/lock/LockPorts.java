@@ -1,14 +1,16 @@
 package dev.carabiner.internal.lock;
 
+import dev.carabiner.internal.ports.Distances;
 import dev.carabiner.internal.ports.MemberBus;
 import dev.carabiner.internal.ports.Register;
 import dev.carabiner.internal.ports.Ticker;
 import dev.carabiner.internal.ports.Timers;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 
 /**
- * The dependencies of a member's lock service: clock, timers, messages to other members, registers
- * and an observer.
+ * The dependencies of a member's lock service: clock, timers, messages to other members, registers,
+ * distances and an observer.
  */
 public record LockPorts(
         String memberId,
@@ -16,9 +18,10 @@ public record LockPorts(
         Timers timers,
         MemberBus bus,
         IntFunction<Register> registers,
+        Supplier<Distances> distances,
         LockObserver observer) {
-    /** Creates ports without an observer. */
+    /** Creates ports without distances or an observer. */
     public LockPorts(String memberId, Ticker ticker, Timers timers, MemberBus bus, IntFunction<Register> registers) {
-        this(memberId, ticker, timers, bus, registers, LockObserver.NONE);
+        this(memberId, ticker, timers, bus, registers, () -> Distances.NONE, LockObserver.NONE);
     }
 }

@@ -40,8 +40,14 @@ public final class Shards {
         if (view.lockRing().isEmpty()) {
             return Optional.empty();
         }
-        return view.lockOwner().isPresent() && shard % RingView.PARTS >= view.spreadParts()
-                ? view.lockOwner()
-                : view.member(view.lockRing().owner(key(shard)).name());
+        int part = shard % RingView.PARTS;
+        if (view.lockOwner().isPresent() && part >= view.spreadParts()) {
+            return view.lockOwner();
+        }
+        String name = view.lockRing().owner(key(shard)).name();
+        boolean isTaken = part < view.arrivals().parts().getOrDefault(name, RingView.PARTS)
+                || view.arrivals().ring().isEmpty();
+        return view.member(
+                isTaken ? name : view.arrivals().ring().owner(key(shard)).name());
     }
 }

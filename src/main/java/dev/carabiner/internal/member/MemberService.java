@@ -232,6 +232,7 @@ public final class MemberService {
     }
 
     private Future<Void> deploy(VertxRegisters registers, Optional<String> http) {
+        settings.heapWarning(Runtime.getRuntime().maxMemory()).ifPresent(warning -> LOG.log(Level.WARNING, warning));
         progress.say("joining the ring");
         String memberId = cluster.memberId();
         MembershipVerticle membership = new MembershipVerticle(
@@ -243,8 +244,14 @@ public final class MemberService {
                 cluster.registers());
         return shutdown.deploy(membership).compose(membershipHere -> {
             SharedRing ring = membership.ring();
-            LockVerticle locks =
-                    new LockVerticle(memberId, ring, settings.locks(), registers::shard, observer, cluster.mesh());
+            LockVerticle locks = new LockVerticle(
+                    memberId,
+                    ring,
+                    settings.locks(),
+                    registers::shard,
+                    observer,
+                    cluster.mesh(),
+                    cluster.registers()::distances);
             return shutdown.deploy(locks).compose(locksHere -> {
                 MemberDrain drain = new MemberDrain(vertx, ring, memberId, this::drainSelf);
                 MemberLeave leave =

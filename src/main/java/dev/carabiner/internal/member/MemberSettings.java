@@ -8,6 +8,7 @@ import dev.carabiner.internal.ports.LiveMembers;
 import dev.carabiner.internal.protocol.LockBounds;
 import dev.carabiner.ring.RingHash;
 import java.time.Duration;
+import java.util.Optional;
 
 /** Translates the options of a member into the settings of its parts. */
 record MemberSettings(CarabinerOptions options) {
@@ -15,6 +16,9 @@ record MemberSettings(CarabinerOptions options) {
     private static final String FORMAT_DELAY_MILLIS = "carabiner.test.formatDelayMillis";
 
     private static final long MOST_TOMBSTONE_BYTES = 64L << 20;
+
+    /** How much heap a member needs for each byte of {@code locks.memory}. */
+    private static final long HEAP_FACTOR = 16;
 
     MembershipSettings membership() {
         // When a killed member starts again at once, its former instance looks alive until the
@@ -48,6 +52,17 @@ record MemberSettings(CarabinerOptions options) {
                 waiters,
                 heap / 4,
                 options.historyBytes());
+    }
+
+    /** Returns a warning if a full lock table would not fit into this heap. */
+    Optional<String> heapWarning(long heapBytes) {
+        long neededBytes = HEAP_FACTOR * options.locks().memoryBytes();
+        // Some collectors report less than -Xmx, because they leave out a survivor space.
+        return heapBytes >= neededBytes / 8 * 7
+                ? Optional.empty()
+                : Optional.of(
+                        "heap: " + (heapBytes >> 20) + " MiB (expected: at least " + (neededBytes >> 20)
+                                + " MiB, 16 times locks.memory); a full lock table may not fit. Raise -Xmx, or lower locks.memory");
     }
 
     /** Returns the bounds of what callers at the gateways may ask for. */

@@ -41,8 +41,16 @@ public record MemberStats(
      * @param required how many there are to be
      * @param durable how many of them have a data directory, reachable or not
      * @param slow by the name of each, whether its disk is slow
+     * @param starved by the name of each, whether it lacks processor time
      * @param state such as {@code whole}
      * @param led 1 if this member leads the registers, else 0
      */
-    public record Raft(int members, int required, int durable, Map<String, Boolean> slow, String state, int led) {}
+    public record Raft(
+            int members,
+            int required,
+            int durable,
+            Map<String, Boolean> slow,
+            Map<String, Boolean> starved,
+            String state,
+            int led) {}
 }

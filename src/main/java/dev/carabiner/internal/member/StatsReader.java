@@ -12,9 +12,11 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Reads the statistics of a member. */
@@ -66,15 +68,20 @@ final class StatsReader {
                 .filter(cluster.memberId()::equals)
                 .isPresent();
         int durable = status.group().map(group -> group.durable().size()).orElse(0);
-        Map<String, Boolean> slow = new HashMap<>();
-        status.group().ifPresent(group -> group.names()
-                .forEach(name -> slow.put(name, group.slow().contains(name))));
         return new MemberStats.Raft(
                 status.members(),
                 status.required(),
                 durable,
-                slow,
+                byVoter(status, RaftStatus.Group::slow),
+                byVoter(status, RaftStatus.Group::starved),
                 status.state().label(),
                 leads ? 1 : 0);
+    }
+
+    private static Map<String, Boolean> byVoter(RaftStatus status, Function<RaftStatus.Group, List<String>> named) {
+        Map<String, Boolean> isNamed = new HashMap<>();
+        status.group().ifPresent(group -> group.names()
+                .forEach(name -> isNamed.put(name, named.apply(group).contains(name))));
+        return isNamed;
     }
 }

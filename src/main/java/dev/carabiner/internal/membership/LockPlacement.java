@@ -2,10 +2,13 @@ package dev.carabiner.internal.membership;
 
 import dev.carabiner.Member;
 import dev.carabiner.MemberState;
+import dev.carabiner.internal.ports.LiveMembers;
 import dev.carabiner.internal.ports.RingView;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
@@ -21,7 +24,7 @@ final class LockPlacement {
     /**
      * How long a member leads before it takes the shards of an active one. By then, a former leader
      * that was silent is either removed, or can hand over gracefully, and a handover in progress
-     * has ended.
+     * has ended. An owner that follows the new leader is not silent, so only its own time counts.
      */
     static final Duration DELAY = Duration.ofSeconds(3);
 
@@ -43,6 +46,9 @@ final class LockPlacement {
     /** Shards return to one owner only below this size, so that they do not move back and forth. */
     static final long SMALL_BYTES = LARGE_BYTES / 4;
 
+    /** The first format in which a member can take its shards in parts. */
+    private static final int ARRIVAL_FORMAT = 7;
+
     /** The members that have been able to vote for longest are likeliest to lead next. */
     private static final Comparator<Member> SUCCESSION =
             Comparator.comparing((Member member) -> !member.votes()).thenComparing(Member::incarnation);
@@ -56,6 +62,9 @@ final class LockPlacement {
 
     private OptionalLong largeNanos = OptionalLong.empty();
     private long updatedNanos;
+    private long arrivedNanos;
+    private OptionalLong ownerSinceNanos = OptionalLong.empty();
+    private Optional<String> leader = Optional.empty();
 
     /** @param spread whether this member, as the leader, leaves the shards to the ring */
     LockPlacement(String selfId, boolean spread, LongSupplier registerBytes) {
@@ -65,9 +74,14 @@ final class LockPlacement {
     }
 
     /** Records whether this member leads now, and which owner the register names. */
-    void update(boolean leads, Optional<String> owner, long nowNanos) {
-        long since = owner.equals(seenOwner) ? sinceNanos.orElse(nowNanos) : nowNanos;
-        sinceNanos = leads ? OptionalLong.of(since) : OptionalLong.empty();
+    void update(LiveMembers live, Optional<String> owner, long nowNanos) {
+        if (!owner.equals(seenOwner)) {
+            ownerSinceNanos = OptionalLong.of(nowNanos);
+            sinceNanos = OptionalLong.empty();
+        }
+        long since = (owner.filter(live::isFollowedBy).isPresent() ? ownerSinceNanos : sinceNanos).orElse(nowNanos);
+        leader = live.leader();
+        sinceNanos = live.leads() ? OptionalLong.of(since) : OptionalLong.empty();
         largeNanos = registerBytes.getAsLong() >= (partsDue() > 0 ? SMALL_BYTES : LARGE_BYTES)
                 ? OptionalLong.of(largeNanos.orElse(nowNanos))
                 : OptionalLong.empty();
@@ -95,13 +109,11 @@ final class LockPlacement {
                 .filter(member -> member.state() == MemberState.ACTIVE)
                 .toList();
         boolean leads = sinceNanos.isPresent();
-        // An operator who sets different weights wants the locks to follow them.
-        boolean weighted = members.stream().map(Member::weight).distinct().count() > 1;
         boolean large =
                 registerBytes.getAsLong() >= (before.isPresent() && partsDue() == 0 ? LARGE_BYTES : SMALL_BYTES);
         boolean stays = before.filter(id -> isAmong(id, active)).isPresent();
         boolean lasts = partsDue() == RingView.PARTS;
-        if (weighted || (leads && (spread || (large && (lasts || !stays))))) {
+        if (areWeighted(members) || (leads && (spread || (large && (lasts || !stays))))) {
             return Optional.empty();
         }
         if (leads && isAmong(selfId, active) && (!stays || delayLeft().isEmpty())) {
@@ -109,12 +121,51 @@ final class LockPlacement {
         }
         return stays || before.isEmpty()
                 ? before
-                : active.stream().min(SUCCESSION).map(Member::id);
+                : leader.filter(id -> isAmong(id, active))
+                        .or(() -> active.stream().min(SUCCESSION).map(Member::id));
     }
 
     /** Returns how many parts of the shards should have left the {@link #owner}. */
     int spreadParts(int before) {
         return sinceNanos.isPresent() ? partsDue() : before;
+    }
+
+    /**
+     * Returns how many parts of its shards each arriving member should have. Each member decides
+     * that for itself, when it joins members among which a large table is spread.
+     */
+    Map<String, Integer> arriving(RingDescriptor found, List<Member> members) {
+        Map<String, Integer> parts = new HashMap<>();
+        for (Member member : members) {
+            Integer taken = found.arriving().get(member.name());
+            if (member.id().equals(selfId) && found.memberById(selfId).isEmpty()) {
+                arrivedNanos = updatedNanos;
+                taken = members.size() > 1 && isSpreadAndLarge(found) ? 0 : RingView.PARTS;
+            } else if (member.id().equals(selfId) && taken != null) {
+                taken = (int) ((updatedNanos - arrivedNanos) / PART_INTERVAL.toNanos());
+            }
+            if (taken != null && taken < RingView.PARTS && member.state() == MemberState.ACTIVE) {
+                parts.put(member.name(), taken);
+            }
+        }
+        return parts;
+    }
+
+    /** A member that does not vote cannot see the size. It knows it if nothing else spreads the shards. */
+    private boolean isSpreadAndLarge(RingDescriptor found) {
+        long bytes = registerBytes.getAsLong();
+        return found.format() >= ARRIVAL_FORMAT
+                && found.lockOwner().isEmpty()
+                && (bytes >= SMALL_BYTES
+                        || (bytes == 0
+                                && leader.flatMap(found::memberById).isPresent()
+                                && !spread
+                                && !areWeighted(found.members())));
+    }
+
+    /** An operator who sets different weights wants the locks to follow them. */
+    private static boolean areWeighted(List<Member> members) {
+        return members.stream().map(Member::weight).distinct().count() > 1;
     }
 
     private int partsDue() {

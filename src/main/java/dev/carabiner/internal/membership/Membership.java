@@ -304,7 +304,7 @@ public final class Membership implements SharedRing {
     private void updateLivenessAndPlacement(RingDescriptor registered) {
         long now = ports.ticker().nanoTime();
         liveness.update(ports.liveMembers(), registered.members(), now);
-        placement.update(ports.liveMembers().leads(), registered.lockOwner(), now);
+        placement.update(ports.liveMembers(), registered.lockOwner(), now);
     }
 
     private void close(RuntimeException reason) {

@@ -4,6 +4,7 @@ import dev.carabiner.Member;
 import dev.carabiner.MemberState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -60,15 +61,18 @@ final class MembershipReconciler {
         Optional<String> lockOwner = placement.owner(found.lockOwner(), next);
         int spreadParts = lockOwner.isPresent() ? placement.spreadParts(found.spreadParts()) : 0;
 
+        Map<String, Integer> arriving = lockOwner.isPresent() ? Map.of() : placement.arriving(found, next);
         // After a roll-back write even unchanged members. Otherwise views with a newer version
         // would never change again.
         if (rolledBack
                 || format != found.format()
                 || !next.equals(found.members())
                 || spreadParts != found.spreadParts()
+                || !arriving.equals(found.arriving())
                 || !lockOwner.equals(found.lockOwner())) {
-            return new MembershipAction.Write(
-                    found.next(format, nextVersion, commitId, next).withLockOwner(lockOwner, spreadParts));
+            return new MembershipAction.Write(found.next(format, nextVersion, commitId, next)
+                    .withLockOwner(lockOwner, spreadParts)
+                    .withArriving(arriving));
         }
         if (goal == DesiredMembership.ACTIVE && sameName.isPresent()) {
             return new MembershipAction.Blocked(sameName.get());

@@ -67,14 +67,20 @@ final class MembershipViews {
             List<RingMember> keyMembers = keyOwners(descriptor, descriptor.ringMembers());
             List<RingMember> lockMembers = ifEnough(descriptor.lockMembers(), 0);
             HashRing ring = draw(descriptor, keyMembers, view().ring());
+            HashRing lockRing =
+                    lockMembers.equals(keyMembers) ? ring : draw(descriptor, lockMembers, view().lockRing());
+            List<RingMember> settled = lockMembers.stream()
+                    .filter(member -> !descriptor.arriving().containsKey(member.name()))
+                    .toList();
             return new RingView(
                     descriptor.version(),
                     descriptor.formatInUse(),
                     descriptor.members(),
                     ring,
-                    lockMembers.equals(keyMembers) ? ring : draw(descriptor, lockMembers, view().lockRing()),
+                    lockRing,
                     descriptor.lockOwner().flatMap(descriptor::memberById),
-                    descriptor.spreadParts());
+                    descriptor.spreadParts(),
+                    new RingView.Arrivals(descriptor.arriving(), draw(descriptor, settled, lockRing)));
         } catch (IllegalArgumentException bound) {
             throw new RingDescriptorException(String.valueOf(bound.getMessage()));
         }

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
  * @param members in order of name
  * @param lockOwner the id of the active member that owns all shards of the lock table, if one does
  * @param spreadParts how many {@code RingView.PARTS} of the shards have left that owner
+ * @param arriving by the name of each member that lacks some of its shards, how many parts it has
  * @param history the rings before this one, newest first, at most {@link #MAX_HISTORY}
  */
 record RingDescriptor(
@@ -35,6 +37,7 @@ record RingDescriptor(
         List<Member> members,
         Optional<String> lockOwner,
         int spreadParts,
+        Map<String, Integer> arriving,
         List<Past> history) {
     /** How many earlier rings a descriptor remembers. */
     static final int MAX_HISTORY = 32;
@@ -42,6 +45,7 @@ record RingDescriptor(
     public RingDescriptor {
         members = members.stream().sorted(Comparator.comparing(Member::name)).toList();
         history = List.copyOf(history);
+        arriving = Map.copyOf(arriving);
         requireDistinct(members);
         requireActive(lockOwner, members);
         requireDescending(version, history);
@@ -60,7 +64,8 @@ record RingDescriptor(
 
     /** The descriptor of a register that was never written. */
     static RingDescriptor unwritten(RingHash hash, int virtualNodes) {
-        return new RingDescriptor(Format.OLDEST, 0, hash, virtualNodes, "", List.of(), Optional.empty(), 0, List.of());
+        return new RingDescriptor(
+                Format.OLDEST, 0, hash, virtualNodes, "", List.of(), Optional.empty(), 0, Map.of(), List.of());
     }
 
     /**
@@ -96,11 +101,18 @@ record RingDescriptor(
                 nextMembers,
                 Optional.empty(),
                 0,
+                Map.of(),
                 nextHistory(nextVersion));
     }
 
     RingDescriptor withLockOwner(Optional<String> owner, int parts) {
-        return new RingDescriptor(format, version, hash, virtualNodes, commitId, members, owner, parts, history);
+        return new RingDescriptor(
+                format, version, hash, virtualNodes, commitId, members, owner, parts, arriving, history);
+    }
+
+    RingDescriptor withArriving(Map<String, Integer> parts) {
+        return new RingDescriptor(
+                format, version, hash, virtualNodes, commitId, members, lockOwner, spreadParts, parts, history);
     }
 
     /** The member with this id, under any name. */

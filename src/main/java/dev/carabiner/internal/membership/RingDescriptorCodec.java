@@ -15,6 +15,7 @@ import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +43,8 @@ final class RingDescriptorCodec {
             "format",
             "release",
             "votes",
-            "keys");
+            "keys",
+            "parts");
     private static final Set<String> PAST = Set.of("version", "commitId", "out", "in");
     private static final Set<String> RING_MEMBER = Set.of("name", "weight", "zone");
 
@@ -90,7 +92,11 @@ final class RingDescriptorCodec {
 
     private static JsonArray encodeMembers(RingDescriptor descriptor) {
         JsonArray array = new JsonArray();
-        descriptor.members().forEach(member -> array.add(encodeMember(member)));
+        for (Member member : descriptor.members()) {
+            Integer parts = descriptor.arriving().get(member.name());
+            array.add(
+                    parts == null ? encodeMember(member) : encodeMember(member).put("parts", parts));
+        }
         return array;
     }
 
@@ -131,6 +137,7 @@ final class RingDescriptorCodec {
                         .toList(),
                 fields.optionalText("lockOwner"),
                 fields.has("spreadParts") ? (int) fields.whole("spreadParts", 1, RingView.PARTS) : 0,
+                decodeArriving(fields),
                 List.of());
         List<RingDescriptor.Past> history = new ArrayList<>();
         List<RingMember> newer = now.ringMembers();
@@ -147,7 +154,16 @@ final class RingDescriptorCodec {
                 now.members(),
                 now.lockOwner(),
                 now.spreadParts(),
+                now.arriving(),
                 history);
+    }
+
+    private static Map<String, Integer> decodeArriving(RingDescriptorFields fields) {
+        Map<String, Integer> arriving = new HashMap<>();
+        fields.objects("members", MEMBER).stream()
+                .filter(member -> member.has("parts"))
+                .forEach(member -> arriving.put(member.text("name"), (int) member.whole("parts", 0, RingView.PARTS)));
+        return arriving;
     }
 
     private static Member decodeMember(RingDescriptorFields fields) {

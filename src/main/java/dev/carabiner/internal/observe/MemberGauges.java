@@ -10,6 +10,7 @@ import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -30,6 +31,7 @@ final class MemberGauges {
 
     private final MeterRegistry registry;
     private final MultiGauge slowVoters;
+    private final MultiGauge starvedVoters;
     private volatile Seen seen = new Seen(MemberStats.UNKNOWN, new GatewayGauges(0, 0, 0));
 
     /** All values, as of one moment. */
@@ -39,6 +41,9 @@ final class MemberGauges {
         this.registry = registry;
         this.slowVoters = MultiGauge.builder("carabiner.raft.voter.slow")
                 .description("1 if the disk of this voter is slow, as seen by this member")
+                .register(registry);
+        this.starvedVoters = MultiGauge.builder("carabiner.raft.voter.starved")
+                .description("1 if this voter lacks processor time, as seen by this member")
                 .register(registry);
         locks("carabiner.leases", "Live leases in the shards that this member serves", LockStats::leases);
         locks("carabiner.waits", "Queued lock requests in the shards that this member serves", LockStats::queued);
@@ -111,9 +116,13 @@ final class MemberGauges {
 
     void set(MemberStats member, GatewayGauges gateways) {
         seen = new Seen(member, gateways);
-        slowVoters.register(
-                member.raft().stream()
-                        .flatMap(raft -> raft.slow().entrySet().stream())
+        setVoters(slowVoters, member.raft().map(MemberStats.Raft::slow).orElse(Map.of()));
+        setVoters(starvedVoters, member.raft().map(MemberStats.Raft::starved).orElse(Map.of()));
+    }
+
+    private static void setVoters(MultiGauge gauge, Map<String, Boolean> voters) {
+        gauge.register(
+                voters.entrySet().stream()
                         .<MultiGauge.Row<?>>map(
                                 voter -> MultiGauge.Row.of(Tags.of("voter", voter.getKey()), voter.getValue() ? 1 : 0))
                         .toList(),

@@ -1,6 +1,7 @@
 package dev.carabiner.internal.ports;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -17,6 +18,16 @@ public interface LiveMembers {
 
     /** Whether this member is the Raft leader. */
     default boolean leads() {
+        return false;
+    }
+
+    /** The id of the Raft leader, if this member knows one. */
+    default Optional<String> leader() {
+        return Optional.empty();
+    }
+
+    /** Whether that member is connected, and has announced this one as its leader. */
+    default boolean isFollowedBy(String id) {
         return false;
     }
 

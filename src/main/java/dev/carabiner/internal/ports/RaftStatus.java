@@ -62,6 +62,7 @@ public record RaftStatus(
      * @param missing the addresses of the voters that do not respond
      * @param names the names of the voters
      * @param slow the names of the voters whose disks are slow
+     * @param starved the names of the voters that lack processor time
      * @param leader the id of the member that leads, if there is one
      */
     public record Group(
@@ -73,6 +74,7 @@ public record RaftStatus(
             List<String> missing,
             List<String> names,
             List<String> slow,
+            List<String> starved,
             Optional<String> leader) {}
 
     /**

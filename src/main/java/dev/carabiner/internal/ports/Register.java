@@ -2,6 +2,7 @@ package dev.carabiner.internal.ports;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,14 @@ public interface Register {
      * Reads linearizably: the value reflects every write before the call. Null if there was none.
      */
     Future<@Nullable Buffer> read();
+
+    /**
+     * Returns the value that this member has applied, if it leads. Nothing has confirmed it, so it
+     * serves only as the expected value of a compare-and-set, or as a hint.
+     */
+    default Optional<Buffer> peek() {
+        return Optional.empty();
+    }
 
     /**
      * Writes {@code next} if the register still holds {@code expected} (null: it was

@@ -3,6 +3,7 @@ package dev.carabiner.internal.ports;
 import dev.carabiner.Member;
 import dev.carabiner.ring.HashRing;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -16,6 +17,7 @@ import java.util.Optional;
  * @param lockRing the ring for the shards of the lock table, drawn from all active members
  * @param lockOwner the active member that owns all shards of the lock table, if one does
  * @param spreadParts how many {@link #PARTS} of the shards follow the ring in spite of that owner
+ * @param arrivals the members that do not have all their shards yet
  */
 public record RingView(
         long version,
@@ -24,9 +26,18 @@ public record RingView(
         HashRing ring,
         HashRing lockRing,
         Optional<Member> lockOwner,
-        int spreadParts) {
+        int spreadParts,
+        Arrivals arrivals) {
     /** Shard i belongs to part i modulo this. */
     public static final int PARTS = 8;
+
+    /**
+     * The members that take their shards of a large table in parts.
+     *
+     * @param parts by the name of each, how many {@link #PARTS} it has taken
+     * @param ring of the other members, who keep the rest meanwhile
+     */
+    public record Arrivals(Map<String, Integer> parts, HashRing ring) {}
 
     public RingView {
         members = List.copyOf(members);
@@ -34,7 +45,7 @@ public record RingView(
 
     /** A view in which the ring spreads the shards. */
     public RingView(long version, int format, List<Member> members, HashRing ring) {
-        this(version, format, members, ring, ring, Optional.empty(), 0);
+        this(version, format, members, ring, ring, Optional.empty(), 0, new Arrivals(Map.of(), ring));
     }
 
     /** The member of this name, in any state. */

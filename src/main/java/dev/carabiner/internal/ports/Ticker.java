@@ -1,5 +1,7 @@
 package dev.carabiner.internal.ports;
 
+import java.util.OptionalLong;
+
 /** The clocks of a member. A port: a simulation runs them fast, slow and backwards. */
 public interface Ticker {
     /** A monotonic clock in nanoseconds with no fixed origin; compare differences only. */
@@ -10,4 +12,9 @@ public interface Ticker {
      * tokens; it decides nothing else.
      */
     long wallMillis();
+
+    /** The processor time that the calling thread has used; empty if that is not known. */
+    default OptionalLong processorNanos() {
+        return OptionalLong.empty();
+    }
 }

@@ -49,6 +49,7 @@ public record ClusterDocument(
      * @param missing the addresses of those that do not respond; the name of a durable one that is
      *     not connected
      * @param slow the names of those whose disks are slow
+     * @param starved the names of those that lack processor time
      * @param required how many there are to be
      * @param survives how many of them may end at once without the loss of a lease
      * @param state one word and a sentence, for people
@@ -66,6 +67,7 @@ public record ClusterDocument(
             List<String> durable,
             List<String> missing,
             List<String> slow,
+            List<String> starved,
             int required,
             int survives,
             String state,
@@ -79,6 +81,7 @@ public record ClusterDocument(
             durable = List.copyOf(durable);
             missing = List.copyOf(missing);
             slow = List.copyOf(slow);
+            starved = List.copyOf(starved);
         }
 
         public JsonObject toJson() {
@@ -89,6 +92,7 @@ public record ClusterDocument(
                     .put("durable", new JsonArray(durable))
                     .put("missing", new JsonArray(missing))
                     .put("slow", new JsonArray(slow))
+                    .put("starved", new JsonArray(starved))
                     .put("required", required)
                     .put("survives", survives)
                     .put("state", state);

@@ -1,6 +1,9 @@
 package dev.carabiner.internal.vertx;
 
 import dev.carabiner.internal.ports.Ticker;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.util.OptionalLong;
 
 /** The clocks of this JVM. */
 public final class SystemTicker implements Ticker {
@@ -12,5 +15,12 @@ public final class SystemTicker implements Ticker {
     @Override
     public long wallMillis() {
         return System.currentTimeMillis();
+    }
+
+    @Override
+    public OptionalLong processorNanos() {
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        long used = threads.isCurrentThreadCpuTimeSupported() ? threads.getCurrentThreadCpuTime() : -1;
+        return used < 0 ? OptionalLong.empty() : OptionalLong.of(used);
     }
 }

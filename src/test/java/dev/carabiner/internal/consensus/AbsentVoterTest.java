@@ -30,6 +30,7 @@ final class AbsentVoterTest {
     private static ScriptedHosts shrunkFromFive() {
         ScriptedHosts cluster = new ScriptedHosts(5, FIVE, Format.NEWEST);
         cluster.kill(4);
+        cluster.runFor(2);
         List.of(3, 2, 1).forEach(cluster::stop);
         assertThat(voters(cluster)).containsExactly(cluster.voter(0));
         return cluster;

@@ -7,6 +7,7 @@ import dev.carabiner.MemberState;
 import dev.carabiner.internal.ports.RingView;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +33,7 @@ final class LockPlacementTest {
 
     @Test
     void leader_takesShardsThatNoActiveMemberHasAtOnce() {
-        placement.update(true, AT_B, 0);
+        placement.update(new Lead(true), AT_B, 0);
 
         assertThat(owner(null, A, B)).contains("a");
         assertThat(owner("dead", A, B)).contains("a");
@@ -40,19 +41,19 @@ final class LockPlacementTest {
 
     @Test
     void leader_takesTheShardsOfAnActiveMemberOnlyAfterLeadingWithoutAPause() {
-        placement.update(true, AT_B, 0);
-        placement.update(false, AT_B, 1);
-        placement.update(true, AT_B, 2);
-        placement.update(true, AT_B, DELAY + 1);
+        placement.update(new Lead(true), AT_B, 0);
+        placement.update(new Lead(false), AT_B, 1);
+        placement.update(new Lead(true), AT_B, 2);
+        placement.update(new Lead(true), AT_B, DELAY + 1);
         assertThat(owner("b", A, B)).contains("b");
 
-        placement.update(true, AT_B, DELAY + 2);
+        placement.update(new Lead(true), AT_B, DELAY + 2);
         assertThat(owner("b", A, B)).contains("a");
     }
 
     @Test
     void follower_changesNothingThatCanStay() {
-        placement.update(false, AT_B, 0);
+        placement.update(new Lead(false), AT_B, 0);
 
         assertThat(owner(null, A, B)).isEmpty();
         assertThat(owner("a", A, B)).contains("a");
@@ -60,7 +61,7 @@ final class LockPlacementTest {
 
     @Test
     void owner_thatLeaves_namesTheOldestMemberThatMayVote() {
-        placement.update(true, AT_B, 0);
+        placement.update(new Lead(true), AT_B, 0);
         Member leaving = member("a", MemberState.LEAVING, 1, 0, true);
         Member watcher = member("w", MemberState.ACTIVE, 1, 1, false);
         Member young = member("y", MemberState.ACTIVE, 1, 9, true);
@@ -71,7 +72,7 @@ final class LockPlacementTest {
 
     @Test
     void weightsThatDiffer_leaveTheShardsToTheRing() {
-        placement.update(true, AT_B, 0);
+        placement.update(new Lead(true), AT_B, 0);
 
         assertThat(owner("a", A, member("b", MemberState.ACTIVE, 2, 2, true))).isEmpty();
     }
@@ -81,16 +82,16 @@ final class LockPlacementTest {
         LockPlacement spreading = new LockPlacement("a", true, () -> 0);
         assertThat(spreading.owner(Optional.of("b"), List.of(A, B))).contains("b");
 
-        spreading.update(true, AT_B, 0);
+        spreading.update(new Lead(true), AT_B, 0);
 
         assertThat(spreading.owner(Optional.of("b"), List.of(A, B))).isEmpty();
     }
 
     @Test
     void leader_thatSeesAnotherOwner_waitsForThatHandover() {
-        placement.update(true, Optional.of("c"), 0);
-        placement.update(true, AT_B, DELAY - 1);
-        placement.update(true, AT_B, DELAY);
+        placement.update(new Lead(true), Optional.of("c"), 0);
+        placement.update(new Lead(true), AT_B, DELAY - 1);
+        placement.update(new Lead(true), AT_B, DELAY);
 
         assertThat(owner("b", A, B)).contains("b");
         assertThat(placement.delayLeft()).contains(LockPlacement.DELAY.minusNanos(1));
@@ -98,7 +99,7 @@ final class LockPlacementTest {
 
     @Test
     void largeTable_isSpreadUntilItIsSmallAgain() {
-        placement.update(true, Optional.empty(), 0);
+        placement.update(new Lead(true), Optional.empty(), 0);
 
         registerBytes = LockPlacement.LARGE_BYTES - 1;
         assertThat(owner("a", A, B)).contains("a");
@@ -130,13 +131,21 @@ final class LockPlacementTest {
             nanos += LockPlacement.PART_INTERVAL.toNanos();
         }
         assertThat(ownerAt(nanos, LockPlacement.SMALL_BYTES)).as("once begun").isEmpty();
-        placement.update(false, AT_B, nanos);
+        placement.update(new Lead(false), AT_B, nanos);
         assertThat(placement.spreadParts(3)).as("a follower").isEqualTo(3);
     }
 
     private Optional<String> ownerAt(long nanos, long bytes) {
         registerBytes = bytes;
-        placement.update(true, Optional.of("a"), nanos);
+        placement.update(new Lead(true), Optional.of("a"), nanos);
         return owner("a", A, B);
+    }
+
+    @Test
+    void leader_takesTheShardsOfAnOwnerThatFollowsItAtOnce() {
+        placement.update(new Lead(false), AT_B, 0);
+        placement.update(new Lead(true, Optional.of("a"), Set.of("b")), AT_B, DELAY);
+
+        assertThat(owner("b", A, B)).contains("a");
     }
 }

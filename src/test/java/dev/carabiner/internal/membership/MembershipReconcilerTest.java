@@ -172,8 +172,8 @@ class MembershipReconcilerTest {
                 true,
                 false);
         LockPlacement placement = new LockPlacement("s1", false, () -> LockPlacement.LARGE_BYTES);
-        placement.update(true, Optional.of("s1"), 0);
-        placement.update(true, Optional.of("s1"), LockPlacement.SPREAD_DELAY.toNanos());
+        placement.update(new Lead(true), Optional.of("s1"), 0);
+        placement.update(new Lead(true), Optional.of("s1"), LockPlacement.SPREAD_DELAY.toNanos());
         MembershipReconciler rules =
                 new MembershipReconciler(keyless, SETTINGS, new NextVersion(Set::of, clock), placement);
         RingDescriptor found = UNWRITTEN

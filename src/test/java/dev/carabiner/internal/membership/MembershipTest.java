@@ -8,6 +8,7 @@ import dev.carabiner.Member;
 import dev.carabiner.MemberState;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.base.binary.Format;
+import dev.carabiner.internal.lock.Shards;
 import dev.carabiner.internal.ports.RingView;
 import dev.carabiner.ring.RingHash;
 import dev.carabiner.ring.RingMember;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -52,6 +54,25 @@ class MembershipTest {
                     .extracting(RingMember::name)
                     .hasSize(count);
         }
+    }
+
+    @Test
+    void start_besideALargeTable_takesTheShardsInParts() {
+        cluster.registerBytes(() -> LockPlacement.LARGE_BYTES);
+        SimMember first = startAll(2).get(0);
+        scheduler.runFor(Duration.ofMinutes(1));
+        List<Long> owned = new ArrayList<>();
+        first.membership()
+                .onChange(view -> owned.add(IntStream.range(0, 256)
+                        .filter(shard ->
+                                Shards.owner(view, shard).orElseThrow().name().equals("returned"))
+                        .count()));
+
+        SimMember unused = cluster.start("returned");
+        scheduler.runFor(Duration.ofSeconds(20));
+
+        assertThat(owned).hasSize(RingView.PARTS + 1).startsWith(0L).isSorted().doesNotHaveDuplicates();
+        assertThat(register().arriving()).isEmpty();
     }
 
     @Test

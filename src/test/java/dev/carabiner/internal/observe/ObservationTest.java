@@ -41,7 +41,14 @@ final class ObservationTest {
             Optional.of(new LockStats(7, 3, 2, 31, 1, 900, 2_048, true, Duration.ZERO, 0)),
             42,
             Map.of(MemberState.ACTIVE, 3L),
-            Optional.of(new MemberStats.Raft(3, 3, 1, Map.of("node-1", false, "node-2", true), "whole", 2)),
+            Optional.of(new MemberStats.Raft(
+                    3,
+                    3,
+                    1,
+                    Map.of("node-1", false, "node-2", true),
+                    Map.of("node-1", false, "node-2", true),
+                    "whole",
+                    2)),
             Optional.of(new JournalStats(
                     4_096, List.of(5L, 0L, 2L, 0L, 0L, 0L, 0L, 0L, 0L, 0L, 0L, 0L, 0L, 1L), 3_500_000_000L, 6, true)),
             List.of("auth.tokens"));

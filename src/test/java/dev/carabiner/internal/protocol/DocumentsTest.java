@@ -185,6 +185,7 @@ class DocumentsTest {
                                         List.of("node-1"),
                                         List.of("10.0.0.7:5901"),
                                         List.of("node-1"),
+                                        List.of(),
                                         3,
                                         0,
                                         "whole: one",

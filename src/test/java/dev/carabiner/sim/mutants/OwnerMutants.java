@@ -44,8 +44,8 @@ final class OwnerMutants {
                     edit(CLAIM, "private boolean closed;", "private boolean closed; private long startedNanos;"),
                     edit(
                             CLAIM,
-                            "Future<Optional<ShardLane.Serving>> run() { readRing();",
-                            "Future<Optional<ShardLane.Serving>> run() { startedNanos = context.now().nanos(); readRing();"),
+                            "Future<Optional<ShardLane.Serving>> run(boolean ringIsNew) {",
+                            "Future<Optional<ShardLane.Serving>> run(boolean ringIsNew) { startedNanos = context.now().nanos();"),
                     edit(
                             CLAIM,
                             "ClockReading now = context.now();",
@@ -77,7 +77,7 @@ final class OwnerMutants {
                     failing("OwnershipTest#reclaimPeriod_queuesNewcomersAndGrantsInTheOrderOfTickets"),
                     edit(
                             OWNERSHIP,
-                            "soft.startReclaimPeriod(coordinators, now.nanos() + LockLimits.RECLAIM_PERIOD.toNanos());",
+                            "soft.startReclaimPeriod(reclaims.coordinators(), now.nanos() + reclaims.period().toNanos());",
                             "soft.startReclaimPeriod(Set.of(), now.nanos());")),
             Mutant.of(
                     "tombstones stay behind",
@@ -115,7 +115,7 @@ final class OwnerMutants {
                     "a handover lasts as long as its parts keep coming",
                     "A former owner that never comes to an end delays a claim by 2 s at most.",
                     failing("ShardLaneTest#claim_partsOfTheHandoverNeverEnd_goesOnAfterTwoSeconds"),
-                    edit(CLAIM, "Math.min(HANDOVER_TIMEOUT.toNanos(), leftNanos)", "HANDOVER_TIMEOUT.toNanos()")),
+                    edit(CLAIM, "handoverEndNanos - context.now().nanos()", "Long.MAX_VALUE")),
             Mutant.of(
                     "some waits of a handover are taken for all",
                     "If waits are missing from a handover, their coordinators reclaim them before any grant.",

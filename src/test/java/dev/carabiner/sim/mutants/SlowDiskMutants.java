@@ -26,7 +26,7 @@ final class SlowDiskMutants {
                     "a slow leader gives way to slow voters",
                     "The lead would go round.",
                     failing(STAYS),
-                    edit("SlowVoters", "&& !reports.containsKey(voter)", "")),
+                    edit("SlowVoters", "&& !isLate(voter)", "")),
             Mutant.of(
                     "the first election of a generation ignores the new files",
                     "It would time out before its votes are synced.",

@@ -1,5 +1,6 @@
 package dev.carabiner.sim.service;
 
+import dev.carabiner.internal.lock.LockObserver;
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.LockSettings;
 import dev.carabiner.internal.lock.Shards;
@@ -7,6 +8,7 @@ import dev.carabiner.internal.lock.rules.LockLimits;
 import dev.carabiner.internal.lock.rules.TestLimits;
 import dev.carabiner.internal.lock.service.LockMember;
 import dev.carabiner.internal.lock.service.LockStats;
+import dev.carabiner.internal.ports.Distances;
 import dev.carabiner.sim.SimBus;
 import dev.carabiner.sim.SimContext;
 import dev.carabiner.sim.SimMembers;
@@ -16,8 +18,11 @@ import dev.carabiner.sim.SimScheduler;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Three slow members. Batches, windows and the size of a large table are {@value #SCALE} times smaller
@@ -41,6 +46,7 @@ final class LoadCluster {
 
     // Owned by the simulation, which has one thread.
     private final List<Host> running = new ArrayList<>();
+    private Distances distances = Distances.NONE;
 
     /** A member and its lock service. */
     record Host(SimMember member, LockMember locks) {
@@ -68,6 +74,19 @@ final class LoadCluster {
         }
     }
 
+    /** Puts this round trip between each two members, and between an owner and its quorum. */
+    void moveApart(Duration roundTrip) {
+        Map<String, Duration> paths = new HashMap<>();
+        for (Host host : running) {
+            running.forEach(other -> members.network()
+                    .roundTrip(host.member().name(), other.member().name(), roundTrip));
+            paths.put(host.member().id(), roundTrip.multipliedBy(3));
+        }
+        registers.forEach(register -> register.roundTrip(roundTrip));
+        distances = new Distances(
+                paths, roundTrip, paths.keySet().stream().collect(Collectors.toMap(id -> id, id -> roundTrip)));
+    }
+
     private long registerBytes() {
         return registers.stream()
                 .mapToLong(register -> Optional.ofNullable(register.value())
@@ -84,7 +103,9 @@ final class LoadCluster {
                 context,
                 context,
                 bus.port(member.id()),
-                shard -> traffic.charging(context, registers.get(shard).port(member.id(), context)));
+                shard -> traffic.charging(context, registers.get(shard).port(member.id(), context)),
+                () -> distances,
+                LockObserver.NONE);
         LockMember locks = new LockMember(ports, member.membership(), SETTINGS);
         bus.listen(member.id(), locks::onMessage);
         context.enter(locks::start);

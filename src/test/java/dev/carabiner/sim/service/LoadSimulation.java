@@ -3,6 +3,7 @@ package dev.carabiner.sim.service;
 import static dev.carabiner.sim.service.LoadCallers.DILIGENT;
 
 import dev.carabiner.LockOptions;
+import dev.carabiner.internal.lock.rules.LockLimits;
 import dev.carabiner.internal.lock.service.LockStats;
 import dev.carabiner.sim.SimScheduler;
 import java.time.Duration;
@@ -14,12 +15,14 @@ import java.util.function.BooleanSupplier;
 /**
  * Simulates one crowd on slow members, beside a bystander that holds a few leases and keeps taking
  * free locks. The seed picks the load, its size, the speed of the members, and where the callers are.
+ * In a third of the seeds, the members are 120 ms apart.
  */
 final class LoadSimulation {
     private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(50);
     private static final Duration BYSTANDER_INTERVAL = Duration.ofMillis(250);
     private static final Duration PHASE_TIMEOUT = Duration.ofSeconds(90);
     private static final Duration HANDOVER_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration FAR = Duration.ofMillis(120);
     private static final Duration BYSTANDER_TIMEOUT = Duration.ofSeconds(3);
 
     /** Half the time after which a coordinator repeats a command that got no reply. */
@@ -48,6 +51,7 @@ final class LoadSimulation {
             Load load, long queuedBytes, double commandsARequest, Duration bystanderWait, int placementChanges) {}
 
     private final Load load;
+    private final boolean far;
     private final LoadCluster cluster;
     private final SimScheduler scheduler;
     private final LoadCallers crowd;
@@ -63,6 +67,8 @@ final class LoadSimulation {
     LoadSimulation(long seed) {
         this.load = Load.values()[Math.floorMod(seed, Load.values().length)];
         this.cluster = new LoadCluster(seed);
+        this.far = seed / Load.values().length % 3 == 2;
+        cluster.moveApart(far ? FAR : Duration.ZERO);
         this.scheduler = cluster.scheduler;
         this.crowd = callers(between(1, 4));
         this.bystander = callers(1);
@@ -97,6 +103,7 @@ final class LoadSimulation {
         long commands = cluster.traffic.commands();
         pass(Duration.ofSeconds(5));
         check("Rest", cluster.traffic.commands() - commands, 0L);
+        cluster.moveApart(Duration.ZERO);
         releaseManyAtOnce();
         return judge();
     }
@@ -243,14 +250,19 @@ final class LoadSimulation {
     private Summary judge() {
         double commands =
                 (double) cluster.traffic.commands() / (crowd.requests() + bystander.requests() + otherRequests);
-        check("QueuedBytes", mostQueuedBytes, WINDOW_BYTES_LIMIT + mostQueuedWaits * WAIT_BYTES_LIMIT);
+        check(
+                "QueuedBytes",
+                mostQueuedBytes,
+                (far ? LockLimits.WINDOW_GROWTH_LIMIT : 1) * WINDOW_BYTES_LIMIT + mostQueuedWaits * WAIT_BYTES_LIMIT);
         check("CommandsARequest", commands, COMMANDS_A_REQUEST_LIMIT);
-        check("BystanderWait", bystander.longestWait(), BYSTANDER_TIMEOUT);
+        // A change of owner adds its round trips.
+        Duration timeout = BYSTANDER_TIMEOUT.plus(FAR.multipliedBy(far ? 15 : 0));
+        check("BystanderWait", bystander.longestWait(), timeout);
         // A member sends its releases in order, so one can wait behind all of the crowd's.
         check(
                 "BystanderRelease",
                 bystander.longestRelease(),
-                bystander.sharesMemberWith(crowd) ? DILIGENT.ttl() : BYSTANDER_TIMEOUT);
+                bystander.sharesMemberWith(crowd) ? DILIGENT.ttl() : timeout);
         crowd.checkOrder();
         if (!violations.isEmpty()) {
             throw new LockSimulation.Violation(

@@ -1,6 +1,7 @@
 package dev.carabiner.sim.service;
 
 import dev.carabiner.MemberState;
+import dev.carabiner.internal.lock.LockObserver;
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.LockSettings;
 import dev.carabiner.internal.lock.Shards;
@@ -169,9 +170,14 @@ final class SimulationCluster {
 
     private void serve(SimMember member) {
         SimContext context = member.context();
-        LockPorts ports = new LockPorts(member.id(), context, context, bus.port(member.id()), shard -> registers
-                .get(shard)
-                .port(member.id(), context));
+        LockPorts ports = new LockPorts(
+                member.id(),
+                context,
+                context,
+                bus.port(member.id()),
+                shard -> registers.get(shard).port(member.id(), context),
+                () -> members.distances(member),
+                LockObserver.NONE);
         LockSettings settings = new LockSettings(
                 SHARDS,
                 profile.isStrict(),

@@ -1,32 +1,14 @@
 package dev.carabiner.sim.service;
 
-import dev.carabiner.LockOptions;
+import dev.carabiner.internal.consensus.group.ConsensusStatus;
 import dev.carabiner.internal.consensus.seat.LogLimits;
-import dev.carabiner.internal.holder.LinkedLocks;
-import dev.carabiner.internal.lock.LockPorts;
-import dev.carabiner.internal.lock.LockSettings;
-import dev.carabiner.internal.lock.Shards;
-import dev.carabiner.internal.lock.rules.LockLimits;
-import dev.carabiner.internal.lock.rules.Principal;
-import dev.carabiner.internal.lock.service.LockMember;
-import dev.carabiner.internal.operations.CoordinatorLink;
-import dev.carabiner.internal.protocol.LockBounds;
-import dev.carabiner.sim.SimBus;
-import dev.carabiner.sim.SimContext;
 import dev.carabiner.sim.SimDirectories;
-import dev.carabiner.sim.SimGroup;
 import dev.carabiner.sim.SimMembers;
-import dev.carabiner.sim.SimMembers.SimMember;
-import dev.carabiner.sim.SimRegister;
 import dev.carabiner.sim.SimScheduler;
-import dev.carabiner.sim.locks.LockHistory;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
  * Simulates three members with data directories, of which one or all get a slow disk for a while. On
@@ -60,16 +42,16 @@ final class SlowDiskSimulation {
     private final Duration pace;
     private final SimMembers members;
     private final SimScheduler scheduler;
-private final TimedCluster cluster;
-private final SimDirectories directories;
-private final Map<String, String> violations = new LinkedHashMap<>();
+    private final TimedCluster cluster;
+    private final SimDirectories directories;
+    private final Map<String, String> violations = new LinkedHashMap<>();
 
     SlowDiskSimulation(long seed) {
         this.victim = Victim.values()[Math.floorMod(seed, Victim.values().length)];
         this.sync =
                 Duration.ofMillis(SYNC_MILLIS.get(Math.floorMod(seed / Victim.values().length, SYNC_MILLIS.size())));
         this.cluster = new TimedCluster(seed, SHARDS, true);
-this.members = cluster.members;
+        this.members = cluster.members;
         this.scheduler = members.scheduler();
         this.pace = Duration.ofMillis(scheduler.chance(0.5) ? 300 : 3_000);
         this.directories = cluster.directories;
@@ -84,12 +66,14 @@ this.members = cluster.members;
     /** @throws LockSimulation.Violation if an invariant was violated */
     Summary run() {
         TimedCluster.HOSTS.forEach(cluster::start);
-cluster.pass(Duration.ofSeconds(4));
-List<TimedHost> callers = cluster.running();
-for (TimedHost caller : callers) { caller.keep(KEPT_LEASES); caller.cycle(pace); }
-cluster.pass(scheduler.between(Duration.ofSeconds(4), Duration.ofSeconds(8)));
-TimedHost follower = cluster.followers()
-                .get(scheduler.random().nextInt(MEMBERS - 1));
+        cluster.pass(Duration.ofSeconds(4));
+        List<TimedHost> callers = cluster.running();
+        for (TimedHost caller : callers) {
+            caller.keep(KEPT_LEASES);
+            caller.cycle(pace);
+        }
+        cluster.pass(scheduler.between(Duration.ofSeconds(4), Duration.ofSeconds(8)));
+        TimedHost follower = cluster.followers().get(scheduler.random().nextInt(MEMBERS - 1));
         if (scheduler.chance(0.5)) {
             members.pause(follower.member);
             cluster.pass(Duration.ofMillis(400));
@@ -97,8 +81,8 @@ TimedHost follower = cluster.followers()
             cluster.pass(Duration.ofSeconds(1));
         }
         List<String> slow = callers.stream()
-                .filter(caller ->
-                        victim == Victim.ALL || (victim == Victim.LEADER ? cluster.leads(caller) : caller.equals(follower)))
+                .filter(caller -> victim == Victim.ALL
+                        || (victim == Victim.LEADER ? cluster.leads(caller) : caller.equals(follower)))
                 .map(caller -> caller.member.name())
                 .sorted()
                 .toList();
@@ -108,11 +92,13 @@ TimedHost follower = cluster.followers()
         cluster.pass(ADAPTING_TIMEOUT);
         callers.forEach(caller -> caller.acquires.clear());
         cluster.pass(Duration.ofSeconds(victim == Victim.ALL ? 60 : 20));
-        Duration median =
-                callers.stream().map(TimedHost::medianAcquire).max(Duration::compareTo).orElseThrow();
+        Duration median = callers.stream()
+                .map(TimedHost::medianAcquire)
+                .max(Duration::compareTo)
+                .orElseThrow();
         checkNamed(slow);
         int leaderChanges = cluster.takeLeaderChanges();
-check("LeaderChanges", leaderChanges, victim == Victim.FOLLOWER ? 0 : 1);
+        check("LeaderChanges", leaderChanges, victim == Victim.FOLLOWER ? 0 : 1);
         Summary summary = new Summary(victim, sync, leaderChanges, cluster.lostLeases(), median);
         slow.forEach(name -> directories.disk(name).heal());
         cluster.pass(RECOVERY_TIMEOUT);
@@ -133,7 +119,7 @@ check("LeaderChanges", leaderChanges, victim == Victim.FOLLOWER ? 0 : 1);
 
     private void checkNamed(List<String> slow) {
         for (TimedHost caller : cluster.running()) {
-            List<String> named = cluster.group.slowVoters(caller.member.id());
+            List<String> named = cluster.group.named(caller.member.id(), ConsensusStatus::slow);
             if (!named.equals(slow)) {
                 violations.putIfAbsent("Named", caller.member.id() + " names " + named + " (expected: " + slow + ")");
             }
@@ -145,5 +131,4 @@ check("LeaderChanges", leaderChanges, victim == Victim.FOLLOWER ? 0 : 1);
             violations.putIfAbsent(invariant, found + " (expected: at most " + most + ")");
         }
     }
-
 }

@@ -1,98 +1,139 @@
 package dev.carabiner.sim.service;
 
-import dev.carabiner.sim.SimScheduler;
-import dev.carabiner.sim.SimBus;
-import dev.carabiner.sim.SimRegister;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import java.time.Duration;
-import dev.carabiner.sim.SimMembers;
-import dev.carabiner.sim.SimDirectories;
-import java.util.List;
-import dev.carabiner.sim.locks.LockHistory;
-import java.util.ArrayList;
-import dev.carabiner.internal.lock.service.LockMember;
+import dev.carabiner.internal.consensus.seat.LogLimits;
+import dev.carabiner.internal.lock.LockObserver;
+import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.LockSettings;
 import dev.carabiner.internal.lock.Shards;
-import java.util.stream.IntStream;
+import dev.carabiner.internal.lock.messages.MemberMessageCodec;
 import dev.carabiner.internal.lock.rules.LockLimits;
-import dev.carabiner.internal.lock.LockPorts;
+import dev.carabiner.internal.lock.service.LockMember;
+import dev.carabiner.sim.SimBus;
 import dev.carabiner.sim.SimContext;
-import java.util.Optional;
-import dev.carabiner.internal.consensus.seat.LogLimits;
+import dev.carabiner.sim.SimDirectories;
 import dev.carabiner.sim.SimGroup;
+import dev.carabiner.sim.SimMembers;
 import dev.carabiner.sim.SimMembers.SimMember;
-import java.util.stream.Stream;
+import dev.carabiner.sim.SimRegister;
+import dev.carabiner.sim.SimScheduler;
+import dev.carabiner.sim.locks.LockHistory;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Three members with the limits and timeouts of production, for tests that count time or round trips. */
 final class TimedCluster {
-static final List<String> HOSTS = List.of("n0", "n1", "n2");
+    static final List<String> HOSTS = List.of("n0", "n1", "n2");
 
-private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(20);
+    private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(20);
 
-final SimMembers members;
-final SimScheduler scheduler;
-final SimGroup group;
-final SimDirectories directories;
+    final SimMembers members;
+    final SimScheduler scheduler;
+    final SimGroup group;
+    final SimDirectories directories;
 
-private final LockSettings settings;
-private final SimBus bus;
-private final List<SimRegister> registers;
+    private final LockSettings settings;
+    private final SimBus bus;
+    private final List<SimRegister> registers;
 
-// Owned by the simulation, which has one thread.
-private final List<TimedHost> hosts = new ArrayList<>();
-private Optional<String> leader = Optional.empty();
-private int leaderChanges;
+    // Owned by the simulation, which has one thread.
+    private final List<TimedHost> hosts = new ArrayList<>();
+    private Optional<String> leader = Optional.empty();
+    private int leaderChanges;
 
-TimedCluster(long seed, int shards, boolean durable) {
-this.members = new SimMembers(seed, Duration.ZERO);
-this.scheduler = members.scheduler();
-this.settings = new LockSettings(shards, true, durable, Duration.ofSeconds(1), LockLimits.DEFAULT, 100_000, Long.MAX_VALUE);
-this.bus = SimBus.onConnections(members.network());
-LockHistory events = new LockHistory(scheduler, key -> 0, 0.02);
-this.group = members.keepRegisters(HOSTS.size(), events);
-this.directories = new SimDirectories(members, events);
-this.registers = IntStream.range(0, shards).mapToObj(shard -> new SimRegister(scheduler, members.network(), Shards.key(shard))).toList();
-registers.forEach(register -> register.keptBy(group));
-group.leaveTheLeadAlone(LogLimits.DEFAULT);
-}
+    TimedCluster(long seed, int shards, boolean durable) {
+        this.members = new SimMembers(seed, Duration.ZERO);
+        this.scheduler = members.scheduler();
+        this.settings = new LockSettings(
+                shards, true, durable, Duration.ofSeconds(1), LockLimits.DEFAULT, 100_000, Long.MAX_VALUE);
+        this.bus = SimBus.onConnections(members.network());
+        bus.tap((from, to, message) -> {
+            scheduler.detail(() -> from + " -> " + to + " " + MemberMessageCodec.decode(message));
+            return () -> {};
+        });
+        if (Boolean.getBoolean("carabiner.trace")) {
+            scheduler.readAlong(System.out::println);
+        }
+        LockHistory events = new LockHistory(scheduler, key -> 0, 0.02);
+        this.group = members.keepRegisters(HOSTS.size(), events);
+        this.directories = new SimDirectories(members, events);
+        this.registers = IntStream.range(0, shards)
+                .mapToObj(shard -> new SimRegister(scheduler, members.network(), Shards.key(shard)))
+                .toList();
+        registers.forEach(register -> register.keptBy(group));
+        group.leaveTheLeadAlone(LogLimits.DEFAULT);
+    }
 
-/** Sets the round trip from a host to each other one. */
-void distance(String host, Duration roundTrip) {
-HOSTS.forEach(other -> members.network().roundTrip(host, other, roundTrip));
-}
+    /** Sets the round trip from a host to each other one. */
+    void distance(String host, Duration roundTrip) {
+        HOSTS.forEach(other -> members.network().roundTrip(host, other, roundTrip));
+    }
 
-void start(String host) {
-if (settings.durable()) { directories.start(host, this::serve); } else { serve(members.start(host)); }
-}
+    void start(String host) {
+        if (settings.durable()) {
+            directories.start(host, this::serve);
+        } else {
+            serve(members.start(host));
+        }
+    }
 
-private void serve(SimMember member) {
-SimContext context = member.context();
-LockPorts ports = new LockPorts(member.id(), context, context, bus.port(member.id()), shard -> registers.get(shard).port(member.id(), context));
-LockMember service = new LockMember(ports, member.membership(), settings);
-bus.listen(member.id(), service::onMessage);
-context.enter(service::start);
-hosts.add(new TimedHost(members, member, service));
-}
+    private void serve(SimMember member) {
+        SimContext context = member.context();
+        LockPorts ports = new LockPorts(
+                member.id(),
+                context,
+                context,
+                bus.port(member.id()),
+                shard -> registers.get(shard).port(member.id(), context),
+                () -> members.distances(member),
+                LockObserver.NONE);
+        LockMember service = new LockMember(ports, member.membership(), settings);
+        bus.listen(member.id(), service::onMessage);
+        context.enter(service::start);
+        hosts.add(new TimedHost(members, member, service));
+    }
 
-List<TimedHost> running() { return hosts.stream().filter(host -> !host.member.context().isKilled()).toList(); }
+    List<TimedHost> running() {
+        return hosts.stream().filter(host -> !host.member.context().isKilled()).toList();
+    }
 
-boolean leads(TimedHost host) { return leader.filter(host.member.id()::equals).isPresent(); }
+    boolean leads(TimedHost host) {
+        return leader.filter(host.member.id()::equals).isPresent();
+    }
 
-TimedHost leader() { return hosts.stream().filter(this::leads).findAny().orElseThrow(); }
+    TimedHost leader() {
+        return hosts.stream().filter(this::leads).findAny().orElseThrow();
+    }
 
-List<TimedHost> followers() { return running().stream().filter(host -> !leads(host)).toList(); }
+    List<TimedHost> followers() {
+        return running().stream().filter(host -> !leads(host)).toList();
+    }
 
-/** Returns how often the lead has moved since the last call. */
-@CanIgnoreReturnValue
-int takeLeaderChanges() { int changes = leaderChanges; leaderChanges = 0; return changes; }
+    /** Returns how often the lead has moved since the last call. */
+    @CanIgnoreReturnValue
+    int takeLeaderChanges() {
+        int changes = leaderChanges;
+        leaderChanges = 0;
+        return changes;
+    }
 
-int lostLeases() { return hosts.stream().mapToInt(TimedHost::lostLeases).sum(); }
+    int lostLeases() {
+        return hosts.stream().mapToInt(TimedHost::lostLeases).sum();
+    }
 
-void pass(Duration span) {
-for (long step = span.dividedBy(SAMPLE_INTERVAL); step > 0; step--) {
-scheduler.runFor(SAMPLE_INTERVAL);
-registers.forEach(SimRegister::forgetWrites);
-Optional<String> now = group.leader();
-if (now.isPresent() && !now.equals(leader)) { leader = now; leaderChanges++; scheduler.note(now.get() + " leads"); }
-}}
+    void pass(Duration span) {
+        for (long step = span.dividedBy(SAMPLE_INTERVAL); step > 0; step--) {
+            scheduler.runFor(SAMPLE_INTERVAL);
+            registers.forEach(SimRegister::forgetWrites);
+            Optional<String> now = group.leader();
+            if (now.isPresent() && !now.equals(leader)) {
+                leader = now;
+                leaderChanges++;
+                scheduler.note(now.get() + " leads");
+            }
+        }
+    }
 }

@@ -18,9 +18,9 @@ package dev.carabiner.internal.base.binary;
  */
 public final class Format {
     /** The newest format that this release reads and writes. */
-    public static final int NEWEST = 6;
+    public static final int NEWEST = 7;
     /** The oldest one: that of the release before. */
-    public static final int OLDEST = 5;
+    public static final int OLDEST = 6;
     /** The oldest one that a journal may hold. This number never changes. */
     public static final int OLDEST_STORED = 3;
 

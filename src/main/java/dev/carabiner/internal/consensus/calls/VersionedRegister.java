@@ -11,6 +11,7 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,7 @@ public final class VersionedRegister implements Register {
     private final Function<Operation, Future<OperationResult>> asLeader;
     private final Tokens tokens;
     private final Supplier<Optional<Registers>> replica;
+    private final BooleanSupplier leads;
 
     private Optional<Seen> seen = Optional.empty();
     private Future<?> largeWrite = Future.succeededFuture();
@@ -52,7 +54,9 @@ public final class VersionedRegister implements Register {
             OperationBatcher batcher,
             Function<Operation, Future<OperationResult>> asLeader,
             Tokens tokens,
-            Supplier<Optional<Registers>> replica) {
+            Supplier<Optional<Registers>> replica,
+            BooleanSupplier leads) {
+        this.leads = leads;
         this.replica = replica;
         this.tokens = tokens;
         this.asLeader = asLeader;
@@ -67,14 +71,27 @@ public final class VersionedRegister implements Register {
                 .map(Seen::value);
     }
 
+    @Override
+    public Optional<Buffer> peek() {
+        if (!leads.getAsBoolean()) {
+            return Optional.empty();
+        }
+        seen = newestKnown();
+        return seen.map(Seen::value);
+    }
+
     /** Returns the newest value that is known locally. Only the leader can confirm it. */
     private Optional<Seen> newestKnown() {
         Version known = seen.map(Seen::version).orElse(Version.NONE);
         return replica.get()
-                .map(own -> (OperationResult.Applied) own.apply(Version.NONE, new Operation.Read(name, known)))
+                .map(own -> readFrom(own, known))
                 .filter(copy -> copy.version().compareTo(known) > 0)
                 .map(copy -> new Seen(copy.version(), copy.value().orElse(null), false))
                 .or(() -> seen);
+    }
+
+    private OperationResult.Applied readFrom(Registers own, Version known) {
+        return (OperationResult.Applied) own.apply(Version.NONE, new Operation.Read(name, known));
     }
 
     private Future<Seen> readFromLeader() {
@@ -143,15 +160,19 @@ public final class VersionedRegister implements Register {
         if (value == null || known.aboveFloor() || !tokens.issuesTokens(name)) {
             return write(operation.apply(known.version()), next, value != null);
         }
-        return floor().compose(floor -> floor.flatMap(least -> tokens.raise(name, value, least, false))
+        return floorAt(known.version()).compose(floor -> floor.flatMap(least -> tokens.raise(name, value, least, false))
                 .map(raised -> write(operations.begin(new Operation.Write(name, known.version(), raised)), raised, true)
                         .map(false))
                 .orElseGet(() -> write(operation.apply(known.version()), next, true)));
     }
 
-    private Future<Optional<Long>> floor() {
-        return operations
-                .begin(new Operation.Read(Tokens.FLOOR))
+    /** A replica that has this version has each earlier floor, and a later floor raises the value itself. */
+    private Future<Optional<Long>> floorAt(Version version) {
+        Operation read = new Operation.Read(Tokens.FLOOR);
+        return replica.get()
+                .filter(own -> readFrom(own, version).version().equals(version))
+                .map(own -> Future.<OperationResult>succeededFuture(own.apply(Version.NONE, read)))
+                .orElseGet(() -> operations.begin(read))
                 .compose(result -> result instanceof OperationResult.Applied applied
                         ? Future.succeededFuture(applied.value().map(floor -> floor.getLong(0)))
                         : Future.failedFuture(unavailable(result)));

@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param present its voters that are reachable, and have not given up their seats
  * @param out its voters that will never take part again; known only while there is no leader
  * @param slow its voters whose disks are slow
+ * @param starved its voters that lack processor time
  * @param ready how many members are ready to form a group, as long as there is none
  * @param needed how many members forming needs
  * @param incompatible how many fresh members will not form a group with this member, for example
@@ -24,6 +25,7 @@ public record ConsensusStatus(
         List<String> present,
         List<String> out,
         List<String> slow,
+        List<String> starved,
         int ready,
         int needed,
         int incompatible,
@@ -31,12 +33,23 @@ public record ConsensusStatus(
         List<String> survivors) {
     /** The status before the first one was read. */
     public static final ConsensusStatus UNKNOWN = new ConsensusStatus(
-            Optional.empty(), Optional.empty(), List.of(), List.of(), List.of(), 0, 0, 0, Optional.empty(), List.of());
+            Optional.empty(),
+            Optional.empty(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            0,
+            0,
+            0,
+            Optional.empty(),
+            List.of());
 
     public ConsensusStatus {
         present = List.copyOf(present);
         out = List.copyOf(out);
         slow = List.copyOf(slow);
+        starved = List.copyOf(starved);
         survivors = List.copyOf(survivors);
     }
 

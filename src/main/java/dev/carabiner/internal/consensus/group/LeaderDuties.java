@@ -12,6 +12,7 @@ import dev.carabiner.internal.consensus.voters.AbsentVoters;
 import dev.carabiner.internal.consensus.voters.LeaderPlacement;
 import dev.carabiner.internal.consensus.voters.LivenessCheck;
 import dev.carabiner.internal.consensus.voters.OtherMembers;
+import dev.carabiner.internal.consensus.voters.Succession;
 import dev.carabiner.internal.consensus.voters.VoterPlan;
 import dev.carabiner.internal.consensus.voters.VoterSelection;
 import java.lang.System.Logger;
@@ -25,7 +26,7 @@ import java.util.stream.Collectors;
 
 /**
  * The leader's periodic work. It seals the generation to replace voters, to hand over the
- * leadership, or to compact a quiet log. It steps down if its disk is slow, and drops the counter
+ * leadership, or to compact a quiet log. It steps down if it is slow, and drops the counter
  * sessions of members that are gone.
  */
 public final class LeaderDuties {
@@ -36,13 +37,21 @@ public final class LeaderDuties {
 
     private static final int SESSIONS_LIMIT = 1_000;
 
+    /** How long a voter must reach more members: longer than two can disagree about a dead one. */
+    private static final Duration REACH_DELAY = Duration.ofSeconds(2);
+
+    /** How long a voter must be healthy, and better by priority or distance. */
+    private static final Duration PREFERENCE_DELAY = Duration.ofSeconds(10);
+
     private final String self;
     private final VoterPlan plan;
     private final OtherMembers others;
     private final PendingOperations operations;
     private final AbsentVoters absent;
     private final LivenessCheck livenessCheck;
-    private final LeaderPlacement placement = new LeaderPlacement();
+    private final Contenders contenders;
+    private final LeaderPlacement byReach = new LeaderPlacement(REACH_DELAY);
+    private final LeaderPlacement byPreference = new LeaderPlacement(PREFERENCE_DELAY);
     private QuietLog quiet = new QuietLog(0);
     private long cleanedNanos;
 
@@ -52,7 +61,9 @@ public final class LeaderDuties {
             OtherMembers others,
             AbsentVoters absent,
             PendingOperations operations,
+            Contenders contenders,
             PacketSender sender) {
+        this.contenders = contenders;
         this.self = self;
         this.plan = plan;
         this.others = others;
@@ -75,8 +86,15 @@ public final class LeaderDuties {
 
     private void lead(Seat seat, long nowNanos) {
         Generation present = seat.generation();
-        if (others.slowVoters().shouldStepDown(present, nowNanos)) {
-            LOG.log(Level.WARNING, "registers: this member gives up the lead, because its disk is slow");
+        boolean starved = others.slowVoters().isStarved(self);
+        if (!(starved && contenders.areAllStarved(present))
+                && others.slowVoters().shouldStepDown(present, nowNanos)) {
+            LOG.log(
+                    Level.WARNING,
+                    starved
+                            ? "registers: this member gives up the lead, because it lacks processor time"
+                            : "registers: this member gives up the lead, because its disk is slow");
+            contenders.onGaveWay();
             seat.stepDown();
             return;
         }
@@ -110,7 +128,7 @@ public final class LeaderDuties {
     }
 
     private String successor(List<String> voters) {
-        return voters.stream()
+        return contenders.order(voters).stream()
                 .filter(id ->
                         isReachable(id) && !others.liveness().votingStatusOf(id).isShuttingDown())
                 .findFirst()
@@ -133,16 +151,38 @@ public final class LeaderDuties {
                 && nextVoters(votesIn.get(), members).isEmpty();
     }
 
-    /** Hands the leadership to a voter that reaches more members. Call this only on the leader. */
-    public void onAnnouncement(String voter, Packet.Announcement announcement, long nowNanos) {
+    /**
+     * Hands the lead to a voter that is better placed. Reach comes first: a member that does not
+     * reach the leader cannot use the registers, even if it reaches all others.
+     */
+    public void onAnnouncement(Seat leading, String voter, Packet.Announcement announcement, long nowNanos) {
         boolean follows = announcement.votingStatus() == VotingStatus.ELIGIBLE && !announcement.unseated();
-        if (placement.shouldLead(
-                voter,
-                follows && announcement.reachableCount() > others.liveness().reachableCount(),
-                nowNanos)) {
-            var unused =
-                    operations.once(new Operation.Seal(announcement.generation().voters(), voter));
+        boolean reachesMore =
+                follows && announcement.reachableCount() > others.liveness().reachableCount();
+        boolean isPreferred = contenders.isPreferred(voter, leading.generation());
+        if (byReach.shouldLead(voter, reachesMore, nowNanos)
+                || byPreference.shouldLead(voter, isPreferred && leading.isUpToDate(voter), nowNanos)) {
+            handOver(leading, voter);
         }
+    }
+
+    /** Hands the lead over as the first step of a shutdown, so that the shards move once, to the new leader. */
+    public void onStopping(Optional<Seat> seat) {
+        contenders.onStopping();
+        seat.filter(Seat::isLeader).ifPresent(leading -> {
+            List<String> rest = leading.generation()
+                    .members()
+                    .filter(id -> !id.equals(self) && leading.isUpToDate(id))
+                    .toList();
+            List<String> successors = Succession.order(contenders.among(rest));
+            if (successors.size() >= leading.generation().majority()) {
+                handOver(leading, successors.get(0));
+            }
+        });
+    }
+
+    private void handOver(Seat leading, String successor) {
+        var unused = operations.once(new Operation.Seal(leading.generation().voters(), successor));
     }
 
     /** Handles a pong. A seal may have waited for it. */

@@ -12,6 +12,7 @@ import dev.carabiner.internal.consensus.voters.Location;
 import dev.carabiner.internal.consensus.voters.PeerConnections;
 import dev.carabiner.internal.consensus.voters.VoterPlan;
 import dev.carabiner.internal.mesh.Mesh;
+import dev.carabiner.internal.ports.Distances;
 import dev.carabiner.internal.ports.JournalStats;
 import dev.carabiner.internal.ports.LiveMembers;
 import dev.carabiner.internal.ports.RaftStatus;
@@ -59,6 +60,7 @@ public final class MemberRegisters implements LiveMembers {
     private final Mesh mesh;
     private final Incarnation self;
     private final Location location;
+    private final int priority;
     private final Optional<DataDirectory> directory;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private final Promise<Void> ready = Promise.promise();
@@ -68,6 +70,8 @@ public final class MemberRegisters implements LiveMembers {
 
     private volatile Set<String> alive;
     private volatile boolean leads;
+    private volatile Set<String> followers = Set.of();
+    private volatile Distances distances = Distances.NONE;
     private volatile long groupBornMillis;
     private volatile long registerBytes;
 
@@ -174,9 +178,22 @@ public final class MemberRegisters implements LiveMembers {
             boolean actedForLeader = actsForLeader;
             actsForLeader = actsForLeader(now);
             alive = aliveNow;
-            if (newLeader || led != leads || actedForLeader != actsForLeader || otherMembers) {
+            distances = consensus().distances().withIds(this::processOf);
+            Set<String> followed = followers;
+            followers = consensus().followers().stream()
+                    .flatMap(id -> processOf(id).stream())
+                    .collect(Collectors.toUnmodifiableSet());
+            if (newLeader
+                    || !followed.containsAll(followers)
+                    || led != leads
+                    || actedForLeader != actsForLeader
+                    || otherMembers) {
                 listeners.forEach(Runnable::run);
             }
+        }
+
+        private Optional<String> processOf(String id) {
+            return ids.incarnationOf(id).map(Incarnation::id);
         }
 
         /** Records the group first, as the membership may get the ring before the next tick. */
@@ -188,6 +205,9 @@ public final class MemberRegisters implements LiveMembers {
         }
 
         private void recordGroup() {
+            if (!consensus().leader().equals(status.leader())) {
+                refresh();
+            }
             registerBytes = consensus().registerBytes();
             consensus().generation().ifPresent(present -> groupBornMillis = present.bornMillis());
         }
@@ -271,6 +291,11 @@ public final class MemberRegisters implements LiveMembers {
         @Override
         public int format() {
             return mesh.format();
+        }
+
+        @Override
+        public int priority() {
+            return priority;
         }
 
         @Override
@@ -375,6 +400,7 @@ public final class MemberRegisters implements LiveMembers {
         this.vertx = vertx;
         this.mesh = mesh;
         this.directory = member.directory();
+        this.priority = options.priority();
         this.self = new Incarnation(member.id(), mesh.address().toString());
         this.location = new Location(member.name(), self.host(), options.zone().orElse(""));
         this.alive = Set.of(member.id());
@@ -412,6 +438,11 @@ public final class MemberRegisters implements LiveMembers {
 
     Register register(String name) {
         return new Register() {
+            @Override
+            public Optional<Buffer> peek() {
+                return isCoordinating() ? host.register(name).peek() : Optional.empty();
+            }
+
             @Override
             public Future<@Nullable Buffer> read() {
                 // The value shares its memory with later ones, which only the coordination context
@@ -478,6 +509,21 @@ public final class MemberRegisters implements LiveMembers {
     @Override
     public boolean leads() {
         return leads;
+    }
+
+    @Override
+    public Optional<String> leader() {
+        return report.group().flatMap(RaftStatus.Group::leader);
+    }
+
+    @Override
+    public boolean isFollowedBy(String id) {
+        return followers.contains(id);
+    }
+
+    /** Returns the distances as of the last tick. */
+    public Distances distances() {
+        return distances;
     }
 
     @Override

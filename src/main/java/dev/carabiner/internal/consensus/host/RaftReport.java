@@ -132,6 +132,7 @@ final class RaftReport {
 
     private RaftStatus status() {
         List<String> slow = status.slow().stream().map(names).sorted().toList();
+        List<String> starved = status.starved().stream().map(names).sorted().toList();
         State state = state();
         int present = status.present().size();
         int survives = state == State.WHOLE || state == State.DEGRADED ? survivable(present) : 0;
@@ -140,7 +141,7 @@ final class RaftReport {
                 present,
                 plan.strict() ? plan.seats() : (int) generation.members().count(),
                 survives,
-                explanation(state) + (state == State.LOST ? "" : slowDisks(slow)),
+                explanation(state) + (state == State.LOST ? "" : slowDisks(slow) + starvation(starved)),
                 Optional.of(new RaftStatus.Group(
                         generation.group(),
                         generation.age(),
@@ -150,6 +151,7 @@ final class RaftReport {
                         missing,
                         generation.members().map(names).toList(),
                         slow,
+                        starved,
                         status.leader().map(this::id))),
                 survivors);
     }
@@ -210,6 +212,10 @@ final class RaftReport {
                 : slow.size() == 1
                         ? ". The disk of " + slow.get(0) + " is slow"
                         : ". The disks of " + String.join(", ", slow) + " are slow";
+    }
+
+    private static String starvation(List<String> starved) {
+        return starved.isEmpty() ? "" : ". Processor time is short at " + String.join(", ", starved);
     }
 
     private String withoutQuorum() {

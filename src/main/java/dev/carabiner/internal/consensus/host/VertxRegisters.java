@@ -5,6 +5,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.shareddata.AsyncMap;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The registers of a cluster, accessed through Vert.x SharedData. */
@@ -42,6 +43,11 @@ public final class VertxRegisters {
     }
 
     private record MapRegister(AsyncMap<String, Buffer> map, String key, Register own) implements Register {
+        @Override
+        public Optional<Buffer> peek() {
+            return own.peek();
+        }
+
         @Override
         public Future<@Nullable Buffer> read() {
             return map.get(key); // A RegisterMap, not Hazelcast: this is a read through the Raft log.

@@ -21,6 +21,7 @@ final class DiskLag {
 
     private long lagNanos;
     private long sampledNanos;
+    private boolean late;
 
     DiskLag(long nowNanos) {
         this.sampledNanos = nowNanos;
@@ -30,6 +31,7 @@ final class DiskLag {
     void sample(Duration busy, long nowNanos) {
         long gapNanos = Math.min(nowNanos - sampledNanos, GAP_LIMIT.toNanos());
         sampledNanos = nowNanos;
+        late |= busy.compareTo(LATE_LIMIT) >= 0;
         lagNanos = busy.compareTo(LATE_LIMIT) >= 0
                 ? Math.min(lagNanos + gapNanos, LAG_LIMIT.toNanos())
                 : Math.max(lagNanos - gapNanos / DRAIN_DIVISOR, 0);
@@ -37,5 +39,14 @@ final class DiskLag {
 
     Duration get() {
         return Duration.ofNanos(lagNanos);
+    }
+
+    void onSynced(Duration took) {
+        late = took.compareTo(LATE_LIMIT) >= 0;
+    }
+
+    /** Whether no sync has been quick since the disk was last late. An idle disk proves nothing. */
+    boolean isLate() {
+        return late;
     }
 }

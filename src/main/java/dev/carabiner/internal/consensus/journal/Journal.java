@@ -163,6 +163,10 @@ public final class Journal {
         return lag.get();
     }
 
+    public boolean isLate() {
+        return lag.isLate();
+    }
+
     /** Runs a task when everything up to a position is synced; never, if the disk fails first. */
     public void afterSync(long until, Runnable task) {
         SyncTask first = syncTasks.peek();
@@ -266,6 +270,7 @@ public final class Journal {
             fileBytes += bytes.length();
             long nanos = ticker.nanoTime() - beganNanos;
             averageSyncNanos += (nanos - averageSyncNanos) / 2;
+            lag.onSynced(Duration.ofNanos(nanos));
             listener.synced(nanos, fileBytes);
         });
     }

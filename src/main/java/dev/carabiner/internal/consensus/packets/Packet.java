@@ -5,6 +5,7 @@ import dev.carabiner.internal.consensus.state.Operation;
 import dev.carabiner.internal.consensus.state.OperationResult;
 import dev.carabiner.internal.consensus.state.Registers;
 import io.microraft.model.message.RaftMessage;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -119,8 +120,20 @@ public sealed interface Packet {
     /** The sender has accepted the proposal for this group, and joins no other group. */
     record ProposalAccepted(String group) implements Packet {}
 
-    /** The sender's disk is late: see {@code SlowVoters}. Repeated at each tick. Since format 6. */
+    /** The sender's disk is late: see {@code SlowVoters}. Repeated at each tick. Format 6 only. */
     record DiskLag(long millis) implements Packet {}
+
+    /**
+     * For how long the sender's disk and processor have been late. Replaces {@link DiskLag} in format 7.
+     *
+     * @param recovered whether both keep up again, although their lags have not drained yet
+     */
+    record Lag(Duration disk, Duration processor, boolean recovered) implements Packet {}
+
+    /** Measures a round trip, and requests the receiver's {@link Vitals}. Since format 7. */
+    record Probe(long sentNanos) implements Packet {}
+
+    record ProbeReply(long sentNanos, Vitals vitals) implements Packet {}
 
     /** Checks that the receiver is alive: see {@code LivenessCheck} and {@code SameNameCheck}. */
     record Ping(long number) implements Packet {}

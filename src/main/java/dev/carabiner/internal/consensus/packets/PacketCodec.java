@@ -7,6 +7,7 @@ import dev.carabiner.internal.consensus.state.OperationCodec;
 import dev.carabiner.internal.consensus.state.OperationResult;
 import dev.carabiner.internal.consensus.state.Registers;
 import io.vertx.core.buffer.Buffer;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +38,9 @@ public final class PacketCodec {
     private static final int RESTARTED = 21;
     private static final int LOG_END = 22;
     private static final int DISK_LAG = 23;
+    private static final int LAG = 24;
+    private static final int PROBE = 25;
+    private static final int PROBE_REPLY = 26;
 
     private static final int APPLIED = 1;
     private static final int UNKNOWN = 2;
@@ -74,6 +78,15 @@ public final class PacketCodec {
             out.tag(PONG).number(pong.number());
         } else if (packet instanceof Packet.DiskLag lag) {
             out.tag(DISK_LAG).number(lag.millis());
+        } else if (packet instanceof Packet.Lag lag) {
+            out.tag(LAG)
+                    .number(lag.disk().toNanos())
+                    .number(lag.processor().toNanos())
+                    .flag(lag.recovered());
+        } else if (packet instanceof Packet.Probe probe) {
+            out.tag(PROBE).number(probe.sentNanos());
+        } else if (packet instanceof Packet.ProbeReply reply) {
+            reply.vitals().write(out.tag(PROBE_REPLY).number(reply.sentNanos()));
         } else {
             writeForming(out, packet);
         }
@@ -152,7 +165,10 @@ public final class PacketCodec {
                     case PING -> new Packet.Ping(in.number());
                     case PONG -> new Packet.Pong(in.number());
                     case DISK_LAG -> new Packet.DiskLag(in.number());
-                    default -> throw new IllegalArgumentException("packet of kind " + kind + " (expected: 1 to 23)");
+                    case LAG -> new Packet.Lag(Duration.ofNanos(in.number()), Duration.ofNanos(in.number()), in.flag());
+                    case PROBE -> new Packet.Probe(in.number());
+                    case PROBE_REPLY -> new Packet.ProbeReply(in.number(), Vitals.read(in));
+                    default -> throw new IllegalArgumentException("packet of kind " + kind + " (expected: 1 to 26)");
                 };
         in.end();
         return packet;

@@ -4,6 +4,7 @@ import dev.carabiner.internal.consensus.packets.RaftMessages;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
 import dev.carabiner.internal.consensus.state.VoterIds;
+import dev.carabiner.internal.ports.Distances;
 import dev.carabiner.internal.ports.Ticker;
 import dev.carabiner.internal.ports.Timers;
 import io.microraft.model.message.AppendEntriesFailureResponse;
@@ -14,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +37,9 @@ import org.jspecify.annotations.Nullable;
  *       that index too.
  * </ul>
  *
+ * <p>If the quorum is far away, round trips cost more than messages. Each follower then gets each
+ * entry at once, although earlier appends are still in flight.
+ *
  * <p>A new leader has to find the last entry at which a follower's log matches its own. MicroRaft
  * decrements {@code nextIndex} by one for each round trip. This class doubles the step each time.
  *
@@ -53,6 +58,9 @@ final class Replication {
 
     static final int DURABLE_HELD_LIMIT = 512;
 
+    /** How far back a new leader begins with a far follower: more than is usually in flight. */
+    private static final int FAR_STEP_BACK = 64;
+
     private static final int APPEND_BYTES_LIMIT = 512 << 10;
 
     /** The most appends for one follower after the seal. That many fit into its send queue. */
@@ -63,6 +71,7 @@ final class Replication {
     private final SeatLog log;
     private final Timers timers;
     private final Ticker ticker;
+    private final Supplier<Duration> toQuorum;
     private final BiConsumer<String, RaftMessage> send;
 
     // Owned by the coordination context.
@@ -99,6 +108,9 @@ final class Replication {
         /** The last entry that this follower should get without a delay. */
         private long urgentIndex;
 
+        /** Whether the last append was too large, and was cut. */
+        private boolean cut;
+
         Follower(String id, AppendEntriesRequest append) {
             this.id = id;
             this.append = append;
@@ -119,7 +131,9 @@ final class Replication {
             Generation generation,
             SeatLog log,
             ConsensusEnvironment environment,
+            Supplier<Duration> toQuorum,
             BiConsumer<String, RaftMessage> send) {
+        this.toQuorum = toQuorum;
         this.generation = generation;
         this.durable = generation.hasDurableVoter();
         this.log = log;
@@ -140,6 +154,9 @@ final class Replication {
         follower.held = !append.getLogEntries().isEmpty() && follower.matchIndex >= Generation.OPENING_INDEX;
         if (follower.held) {
             flushSoon();
+        } else if (follower.matchIndex == 0 && isFar()) {
+            follower.stepBack = Math.max(follower.stepBack, farStepBack(append));
+            transmit(follower, appendAfter(append, follower.probeIndex()));
         } else if (follower.matchIndex == 0 && follower.stepBack > 0) {
             // The probe carries one entry, because MicroRaft ignores a match at index 0.
             transmit(follower, RaftMessages.cut(appendAfter(append, follower.probeIndex()), 1));
@@ -206,6 +223,13 @@ final class Replication {
         }
     }
 
+    boolean isUpToDate(String id) {
+        Follower follower = followers.get(id);
+        return follower != null
+                && follower.matchIndex > 0
+                && log.lastApplied() - follower.matchIndex <= 2 * DURABLE_HELD_LIMIT;
+    }
+
     /** Whether the follower that requested an operation has acknowledged its entry. */
     boolean requesterHas(Operation operation, long index) {
         Follower requester = requesterOf(operation);
@@ -229,15 +253,42 @@ final class Replication {
 
     private void flush() {
         flushing = false;
+        boolean far = isFar();
         for (Follower follower : followers.values()) {
-            if (follower.held && isNeeded(follower)) {
+            if (follower.held && (far || isNeeded(follower))) {
                 sendHeld(follower);
+            } else if (far && follower.sentIndex < log.lastIndex() && keepsUp(follower)) {
+                transmit(follower, appendAfter(follower.append, follower.sentIndex));
             } else if (follower.held && !catchingUp) {
                 catchingUp = true;
                 long dueIndex = log.lastIndex();
                 Timers.Timer unused = timers.after(CATCH_UP_DELAY, () -> catchUp(dueIndex));
             }
         }
+    }
+
+    /** Steps back no further than fits into one append, or the follower would get much that it has. */
+    private int farStepBack(AppendEntriesRequest append) {
+        for (int step = FAR_STEP_BACK; step > 0; step /= 2) {
+            AppendEntriesRequest whole = appendAfter(append, Math.max(0, append.getPreviousLogIndex() - step));
+            if (RaftMessages.cut(whole, APPEND_BYTES_LIMIT).getLogEntries().size()
+                    == whole.getLogEntries().size()) {
+                return step;
+            }
+        }
+        return 0;
+    }
+
+    private boolean isFar() {
+        return toQuorum.get().compareTo(Distances.FAR) >= 0;
+    }
+
+    /** A follower that is behind, slow or silent gets one append at a time. */
+    private boolean keepsUp(Follower follower) {
+        return !follower.cut
+                && (follower.matchIndex > 0 || follower.stepBack <= FAR_STEP_BACK)
+                && log.lastIndex() - follower.sentIndex <= DURABLE_HELD_LIMIT
+                && follower.delayNanos(ticker.nanoTime()) < 3 * toQuorum.get().toNanos();
     }
 
     private boolean isNeeded(Follower follower) {
@@ -280,8 +331,8 @@ final class Replication {
     }
 
     /**
-     * Sends each follower the rest of the log, up to about 4 MiB, and the commit index. Call this
-     * when the generation is sealed: a follower that misses the seal has to download all registers.
+     * Sends each follower the rest of the log, up to about 4 MiB, and the commit index. A follower that
+     * misses a seal has to download all registers.
      */
     void sendRemainingLog() {
         for (Follower follower : followers.values()) {
@@ -304,6 +355,7 @@ final class Replication {
 
     private void transmit(Follower follower, AppendEntriesRequest append) {
         AppendEntriesRequest fitting = RaftMessages.cut(append, APPEND_BYTES_LIMIT);
+        follower.cut = fitting.getLogEntries().size() < append.getLogEntries().size();
         follower.sentIndex =
                 fitting.getPreviousLogIndex() + fitting.getLogEntries().size();
         if (follower.unackedNanos.isEmpty()) {

@@ -27,6 +27,7 @@ import io.microraft.model.message.VoteResponse;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,6 +93,7 @@ public final class Seat {
     private final Storage storage;
     private final Replication replication;
     private final Map<String, Long> noLeaderReportNanos = new HashMap<>();
+    private final Map<String, RaftMessage> delayedPreVotes = new LinkedHashMap<>();
 
     /** The timeout that this member's disk needs, so that slow syncs alone cause no election. */
     private Duration diskTimeout = Duration.ZERO;
@@ -126,7 +128,7 @@ public final class Seat {
         this.listener = listener;
         this.timers = environment.timers();
         this.clock = new SeatClock(
-                environment.ticker(), () -> longer(environment.timeout().get(), diskTimeout));
+                environment.ticker(), () -> longer(environment.timeout().get(), diskTimeout.plus(roundTrips(3))));
         this.storage = environment.storage();
         this.executor = new SeatExecutor(timers, clock);
         int voterIndex = generation.voters().indexOf(self);
@@ -143,14 +145,14 @@ public final class Seat {
                     }
                 });
         this.log = new SeatLog(state, environment.storage(), stateMachine::lastApplied);
-        this.replication = new Replication(generation, log, environment, listener::send);
+        this.replication = new Replication(generation, log, environment, listener::roundTrip, listener::send);
         this.node = RaftNodes.builder(state, this.self, logLimits, this::onOutgoing)
                 .setExecutor(executor)
                 .setStateMachine(stateMachine)
                 .setStore(log)
                 .setRandom(SeatClock.electionJitter(
                         environment.random(),
-                        () -> diskTimeout,
+                        () -> diskTimeout.plus(roundTrips(1)),
                         () -> durable ? Math.max(1, Math.min(state.term() - contactTerm, BACKOFF_LIMIT)) : 1))
                 .setClock(clock)
                 .setRaftNodeReportListener(report -> {
@@ -186,7 +188,11 @@ public final class Seat {
         preferred = preferredLeader.equals(self.id());
         preVoteAfterNanos = preferredLeader.isEmpty() || preferred
                 ? 0
-                : HEARTBEAT_INTERVAL.multipliedBy(2).plus(diskTimeout).toNanos();
+                : HEARTBEAT_INTERVAL
+                        .multipliedBy(2)
+                        .plus(diskTimeout)
+                        .plus(roundTrips(2))
+                        .toNanos();
         var unused = node.start();
         if (preferred && generation.voters().size() > 1) {
             // Grant the pre-votes locally: the seal or the forming has already chosen this voter.
@@ -195,6 +201,10 @@ public final class Seat {
                             generation.toString(), voter, node.getTerm().getTerm() + 1, true)));
         }
         tick();
+    }
+
+    private Duration roundTrips(int count) {
+        return listener.roundTrip().multipliedBy(count);
     }
 
     private static Duration longer(Duration one, Duration other) {
@@ -219,6 +229,12 @@ public final class Seat {
         }
         if (message instanceof VoteResponse vote && vote.isGranted()) {
             ledLast = false;
+            yieldToCandidate();
+        } else if (message instanceof PreVoteResponse preVote && preVote.isGranted()) {
+            yieldToCandidate();
+        } else if (message instanceof PreVoteResponse && !ledLast) {
+            preVoteAfterNanos = 0; // The voter with precedence cannot win here, as with a shorter log.
+            sendDelayedPreVotes();
         }
         if (message instanceof AppendEntriesRequest append) {
             replication.offer(to, append);
@@ -251,12 +267,23 @@ public final class Seat {
         if (left.isNegative() || left.isZero()) {
             return false;
         }
-        Timers.Timer unused = timers.after(left, () -> {
-            if (!ended && leader().isEmpty()) {
-                listener.send(to, message);
-            }
-        });
+        delayedPreVotes.put(to, message);
+        Timers.Timer unused = timers.after(left, this::sendDelayedPreVotes);
         return true;
+    }
+
+    private void sendDelayedPreVotes() {
+        if (!ended && leader().isEmpty()) {
+            delayedPreVotes.forEach(listener::send);
+        }
+        delayedPreVotes.clear();
+    }
+
+    /** The candidate needs a round trip for its next step, and a rival would split the vote. */
+    private void yieldToCandidate() {
+        delayedPreVotes.clear();
+        preVoteAfterNanos =
+                Math.max(preVoteAfterNanos, clock.elapsedNanos() + roundTrips(2).toNanos());
     }
 
     /** Receives a Raft message from another seat of the same generation. */
@@ -276,6 +303,9 @@ public final class Seat {
         int term = node.getTerm().getTerm();
         if (isResponse(message) && message.getTerm() < term) {
             return; // term
+        }
+        if (message instanceof PreVoteResponse late && late.isGranted() && late.getTerm() == term) {
+            return; // term: that pre-vote was for the election that has now begun.
         }
         if (message instanceof PreVoteResponse refusal && !refusal.isGranted() && refusal.getTerm() > term + 1) {
             forceTermIfLeaderless(refusal.getTerm()); // term of a refusal
@@ -341,6 +371,7 @@ public final class Seat {
     /** Records that another voter has received nothing from a leader for an election timeout. */
     public void onNoLeaderReport(String from) {
         noLeaderReportNanos.put(from, clock.elapsedNanos());
+        forgetSilentLeader();
     }
 
     /**
@@ -348,6 +379,7 @@ public final class Seat {
      * would have to wait for this member's disk.
      */
     public void stepDown() {
+        replication.sendRemainingLog(); // Or the longer log would choose the successor.
         forceTerm(node.getTerm().getTerm() + 1);
         preVoteAfterNanos = clock.elapsedNanos() + LEADER_TIMEOUT.toNanos();
     }
@@ -360,12 +392,16 @@ public final class Seat {
      */
     public void onLeaderGone(String peer) {
         if (!ended && leader().filter(peer::equals).isPresent()) {
-            List<String> rest =
-                    generation.members().filter(id -> !id.equals(peer)).toList();
+            List<String> rest = listener.bestFirst(
+                    generation.members().filter(id -> !id.equals(peer)).toList());
             clock.skip(ELECTION_TIMEOUT);
             leaderContactNanos = clock.elapsedNanos() - LEADER_TIMEOUT.toNanos();
             preVoteAfterNanos = clock.elapsedNanos()
-                    + ELECTION_DELAY.multipliedBy(rest.indexOf(self.id())).toNanos();
+                    + ELECTION_DELAY
+                            .plus(roundTrips(2))
+                            .multipliedBy(rest.indexOf(self.id()))
+                            .toNanos();
+            reportNoLeader();
         }
     }
 
@@ -380,10 +416,18 @@ public final class Seat {
         if (isLeader()) {
             recordLeaderContact();
         } else if (silent > ELECTION_TIMEOUT.toNanos()) {
-            others().map(Voter::id).filter(id -> !Generation.isVacant(id)).forEach(listener::reportNoLeader);
-            if (isLeaderSilent() && node.getTerm().getLeaderEndpoint() != null) {
-                forceTermIfLeaderless(node.getTerm().getTerm() + 1); // silence
-            }
+            reportNoLeader();
+        }
+    }
+
+    private void reportNoLeader() {
+        others().map(Voter::id).filter(id -> !Generation.isVacant(id)).forEach(listener::reportNoLeader);
+        forgetSilentLeader();
+    }
+
+    private void forgetSilentLeader() {
+        if (isLeaderSilent() && node.getTerm().getLeaderEndpoint() != null) {
+            forceTermIfLeaderless(node.getTerm().getTerm() + 1); // silence
         }
     }
 
@@ -434,6 +478,11 @@ public final class Seat {
     public boolean hasCaughtUp() {
         return log.lastApplied() > 0
                 && log.termAt(log.lastApplied()) == node.getTerm().getTerm();
+    }
+
+    /** Whether a follower of this leader lacks no more entries than replication holds back. */
+    public boolean isUpToDate(String follower) {
+        return replication.isUpToDate(follower);
     }
 
     /** Whether the applied seal is of the present term, and not one that a later leader found in its log. */

@@ -5,6 +5,8 @@ import dev.carabiner.internal.consensus.state.Operation;
 import dev.carabiner.internal.consensus.state.OperationResult;
 import dev.carabiner.internal.consensus.state.Registers;
 import io.microraft.model.message.RaftMessage;
+import java.time.Duration;
+import java.util.List;
 
 /** Sends the messages of a {@link Seat}, and receives its events. */
 public interface SeatListener {
@@ -33,4 +35,14 @@ public interface SeatListener {
 
     /** Applying an entry has failed, so this seat's registers may differ from the other voters'. */
     void onFailed(Throwable cause);
+
+    /** Returns the round trip to the nearest quorum. */
+    default Duration roundTrip() {
+        return Duration.ZERO;
+    }
+
+    /** Returns the order in which voters should stand for election. */
+    default List<String> bestFirst(List<String> voters) {
+        return voters;
+    }
 }

@@ -299,6 +299,11 @@ public final class JournalStorage extends Storage {
         return journal.lag();
     }
 
+    @Override
+    public boolean isLate() {
+        return journal.isLate();
+    }
+
     private List<Supplier<Buffer>> frames() {
         return JournalRecords.checkpoint(
                 head, new JournalRecords.StoredState(left, seat, follows, copy, names, format));

@@ -114,4 +114,9 @@ public sealed class Storage permits JournalStorage {
     public Duration lag() {
         return Duration.ZERO;
     }
+
+    /** Whether the disk has been late, and no sync has been quick since. */
+    public boolean isLate() {
+        return false;
+    }
 }

@@ -58,4 +58,9 @@ public interface PeerConnections {
 
     /** Returns where this member or a connected one runs; empty for any other. */
     Optional<Location> locationOf(String id);
+
+    /** Returns the {@code cluster.priority} of this member. */
+    default int priority() {
+        return 0;
+    }
 }

@@ -2,6 +2,7 @@ package dev.carabiner.internal.consensus.voters;
 
 import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.packets.PacketSender;
+import dev.carabiner.internal.consensus.packets.Vitals;
 import dev.carabiner.internal.consensus.packets.VotingStatus;
 import dev.carabiner.internal.consensus.state.Generation;
 import java.time.Duration;
@@ -10,22 +11,18 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * Tracks whose disks are slow, and decides when a leader steps down for its own. Each member
- * measures its disk's {@linkplain dev.carabiner.internal.consensus.storage.Storage#lag lag}, and
- * reports it to the others unless it is healthy.
+ * Tracks whose disks or processors are slow, and decides when a leader steps down for its own. Each
+ * member reports its lags ({@link OwnHealth}) to the others, unless it is healthy.
  *
- * <p>Every commit waits for the leader's disk, but for only the faster of the followers. So a slow
+ * <p>Every commit waits for the leader, but for only the faster of the followers. So a slow
  * follower is merely named. A slow leader steps down if the healthy voters are a quorum without it.
- * Between healthy and slow there is a gap, so that disks of similar speed never pass the lead around.
+ * Between healthy and slow there is a gap, so that voters of similar speed never pass the lead around.
  */
 public final class SlowVoters {
-    /** The first format with {@link Packet.DiskLag}. */
-    static final int FIRST_FORMAT = 6;
-
-    /** The lag from which a disk is not healthy. */
+    /** The lag from which a member is not healthy. */
     static final Duration HEALTHY_LIMIT = Duration.ofMillis(250);
 
-    /** The lag from which a disk is slow. */
+    /** The lag from which a member is slow. */
     static final Duration SLOW_LIMIT = Duration.ofSeconds(1);
 
     private final String self;
@@ -40,7 +37,7 @@ public final class SlowVoters {
 
     private OptionalLong steppedDownNanos = OptionalLong.empty();
 
-    private record Report(Duration lag, long receivedNanos) {}
+    private record Report(Packet.Lag lag, long receivedNanos) {}
 
     SlowVoters(String self, PeerConnections peers, PacketSender sender) {
         this.self = self;
@@ -48,24 +45,33 @@ public final class SlowVoters {
         this.sender = sender;
     }
 
-    /** Reports the lag of this member's disk, and drops what others have stopped repeating. */
-    public void tick(Duration ownLag, long nowNanos) {
+    /** Reports the lags of this member, and drops what others have stopped repeating. */
+    public void tick(Packet.Lag own, int format, long nowNanos) {
+        boolean diskOnly = format < Vitals.FIRST_FORMAT;
+        Packet.Lag lag = diskOnly ? ofDisk(own.disk()) : own;
         long silence = MemberLiveness.SILENCE_TIMEOUT.toNanos();
         reports.values().removeIf(report -> nowNanos - report.receivedNanos() >= silence);
         successorNanos.values().removeIf(announced -> nowNanos - announced >= silence);
-        if (ownLag.compareTo(HEALTHY_LIMIT) < 0) {
+        if (lag.disk().compareTo(HEALTHY_LIMIT) >= 0 || lag.processor().compareTo(HEALTHY_LIMIT) >= 0) {
+            onReport(self, lag, nowNanos);
+            Packet report = diskOnly ? new Packet.DiskLag(lag.disk().toMillis()) : lag;
+            peers.connected().forEach(id -> sender.send(id, report));
+        }
+        if (!isLate(self)) {
             steppedDownNanos = OptionalLong.empty();
-        } else {
-            Packet.DiskLag report = new Packet.DiskLag(ownLag.toMillis());
-            onReport(self, report, nowNanos);
-            if (peers.format() >= FIRST_FORMAT) {
-                peers.connected().forEach(id -> sender.send(id, report));
-            }
         }
     }
 
     public void onReport(String id, Packet.DiskLag report, long nowNanos) {
-        reports.put(id, new Report(Duration.ofMillis(report.millis()), nowNanos));
+        onReport(id, ofDisk(Duration.ofMillis(report.millis())), nowNanos);
+    }
+
+    public void onReport(String id, Packet.Lag report, long nowNanos) {
+        reports.put(id, new Report(report, nowNanos));
+    }
+
+    private static Packet.Lag ofDisk(Duration lag) {
+        return new Packet.Lag(lag, Duration.ZERO, false);
     }
 
     /**
@@ -88,22 +94,37 @@ public final class SlowVoters {
         successorNanos.remove(id);
     }
 
+    /** Whether its disk is slow. The thread of a starved member is late with any disk. */
     public boolean isSlow(String id) {
         Report report = reports.get(id);
-        return report != null && report.lag().compareTo(SLOW_LIMIT) >= 0;
+        return report != null && report.lag().disk().compareTo(SLOW_LIMIT) >= 0 && !isStarved(id);
+    }
+
+    public boolean isStarved(String id) {
+        Report report = reports.get(id);
+        if (report == null) {
+            return false;
+        }
+        boolean diskSeemsSlow = report.lag().disk().compareTo(SLOW_LIMIT) >= 0;
+        return report.lag().processor().compareTo(diskSeemsSlow ? HEALTHY_LIMIT : SLOW_LIMIT) >= 0;
+    }
+
+    /** Whether a member is not healthy, and has not recovered either. */
+    public boolean isLate(String id) {
+        Report report = reports.get(id);
+        return report != null && !report.lag().recovered();
     }
 
     /**
      * Returns whether this member, which leads, should step down now. If it is elected again all the
-     * same, it serves for a while before it tries once more. Beside members of an older format, whose
-     * disks may be as slow, it tries only once.
+     * same, it serves for a while before it tries once more.
      */
     public boolean shouldStepDown(Generation present, long nowNanos) {
-        boolean stepsDown = isSlow(self)
+        boolean stepsDown = (isSlow(self) || isStarved(self))
+                && isLate(self)
                 && present.members().filter(this::isHealthySuccessor).count() >= present.majority()
                 && steppedDownNanos.stream()
-                        .allMatch(last -> peers.format() >= FIRST_FORMAT
-                                && nowNanos - last >= LeaderPlacement.HANDOVER_INTERVAL.toNanos());
+                        .allMatch(last -> nowNanos - last >= LeaderPlacement.HANDOVER_INTERVAL.toNanos());
         if (stepsDown) {
             steppedDownNanos = OptionalLong.of(nowNanos);
         }
@@ -111,6 +132,6 @@ public final class SlowVoters {
     }
 
     private boolean isHealthySuccessor(String voter) {
-        return successorNanos.containsKey(voter) && !reports.containsKey(voter);
+        return successorNanos.containsKey(voter) && !isLate(voter);
     }
 }

@@ -1,8 +1,8 @@
 /**
  * What a member knows of the others, and which of them should vote and lead.
  *
- * <p>May use {@code base.binary}, {@code consensus.storage}, {@code consensus.packets} and
- * {@code consensus.state}.
+ * <p>May use {@code ports}, {@code base.binary}, {@code consensus.storage},
+ * {@code consensus.packets} and {@code consensus.state}.
  *
  * <p>Entry classes: {@link OtherMembers} knows which members are reachable and which have ended.
  * {@link VoterSelection} chooses the voters for a {@link VoterPlan}. Neither changes the group.

@@ -1,6 +1,7 @@
 package dev.carabiner.internal.lock.coordinator;
 
 import dev.carabiner.internal.lock.LockSettings;
+import dev.carabiner.internal.lock.rules.LockLimits;
 import dev.carabiner.internal.ports.Ticker;
 import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.values.LockName;
@@ -28,12 +29,20 @@ import org.jspecify.annotations.Nullable;
  * for quiet connections: those with few acquires outside the window.
  */
 final class AcquireBacklog {
-    /** Each slower reply shrinks the window, so that acquires queue here, where it is fair. */
+    /**
+     * A reply is slow if it takes this much longer than the round trips of its path. Each slow one
+     * shrinks the window, so that acquires queue here, where it is fair.
+     */
     private static final Duration SLOW_REPLY = Duration.ofMillis(200);
+
+    /** For each such time on its path, the window may grow by its initial size. */
+    private static final Duration PATH_STEP = Duration.ofMillis(50);
 
     private final Ticker ticker;
     private final Timers timers;
     private final Window window;
+    private final int initialSize;
+    private final LockRouter router;
     private final int spareSlots;
     private final Consumer<PendingAcquire> onAdmitted;
 
@@ -79,7 +88,14 @@ final class AcquireBacklog {
     }
 
     /** @param onAdmitted receives each acquire of the backlog when it may be sent */
-    AcquireBacklog(Ticker ticker, Timers timers, LockSettings settings, Consumer<PendingAcquire> onAdmitted) {
+    AcquireBacklog(
+            Ticker ticker,
+            Timers timers,
+            LockSettings settings,
+            LockRouter router,
+            Consumer<PendingAcquire> onAdmitted) {
+        this.router = router;
+        this.initialSize = settings.limits().window();
         this.ticker = ticker;
         this.timers = timers;
         this.window = new Window(settings.limits().window(), settings.shards());
@@ -138,7 +154,7 @@ final class AcquireBacklog {
             }
             case WINDOW -> {
                 window.leave(shard, 1);
-                window.resizeBy(ticker.nanoTime() - node.admittedNanos > SLOW_REPLY.toNanos() ? -1 : 1);
+                adaptWindow(router.pathOf(shard).toNanos(), ticker.nanoTime() - node.admittedNanos);
                 if (!queues.get(shard).isEmpty()) {
                     admitSoon();
                     readyShards.set(shard);
@@ -150,6 +166,23 @@ final class AcquireBacklog {
                 admitSoon();
             }
         }
+    }
+
+    private void adaptWindow(long pathNanos, long tookNanos) {
+        long growth = Math.min(1 + pathNanos / PATH_STEP.toNanos(), LockLimits.WINDOW_GROWTH_LIMIT);
+        int step = window.pool() < growth * initialSize ? 1 : 0;
+        resizeWindow(window.pool() + (tookNanos > pathNanos + SLOW_REPLY.toNanos() ? -1 : step));
+    }
+
+    /** Takes back what the window has grown by. A new owner may be nearer, and is busy with its claims. */
+    void resetWindow() {
+        resizeWindow(Math.min(window.pool(), initialSize));
+    }
+
+    private void resizeWindow(int acquires) {
+        window.resize(acquires);
+        // Renewals keep their room until the acquires of a larger window have ended.
+        router.makeRoomFor(Math.max(Math.max(acquires, initialSize), window.inFlight()));
     }
 
     /** Admits an acquire although the window is full, and first those ahead of it for its lock. */

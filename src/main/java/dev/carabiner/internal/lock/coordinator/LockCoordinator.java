@@ -84,7 +84,7 @@ public final class LockCoordinator {
         this.timers = ports.timers();
         this.shards = shards;
         this.capacity = new Capacity(ticker, settings.waitersPerMember(), memory);
-        this.backlog = new AcquireBacklog(ticker, timers, settings, this::onAdmitted);
+        this.backlog = new AcquireBacklog(ticker, timers, settings, router, this::onAdmitted);
         this.observer = ports.observer();
         this.reclaimer = new WaitReclaimer(
                 ports, router, entries.values(), settings.limits().bulk());
@@ -119,6 +119,12 @@ public final class LockCoordinator {
 
     public WaitReclaimer reclaimer() {
         return reclaimer;
+    }
+
+    /** Follows the shards to their new owners, if they have any. */
+    public void ringChanged() {
+        backlog.resetWindow();
+        reclaimer.reclaimAll();
     }
 
     // ---- An acquire arrives

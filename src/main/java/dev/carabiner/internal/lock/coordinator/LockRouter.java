@@ -142,6 +142,16 @@ public final class LockRouter {
         return routes.get(shard).owner();
     }
 
+    /** Returns the round trips of a command for this shard. */
+    Duration pathOf(int shard) {
+        return ports.distances().get().pathTo(ownerOf(shard).orElse(""));
+    }
+
+    /** Sizes the window for so many new acquires, and the renewals and releases beside them. */
+    void makeRoomFor(int acquires) {
+        window.resize(WINDOW_FACTOR * acquires);
+    }
+
     boolean isSilent(int shard, Duration time) {
         return routes.get(shard).isSilentFor(time);
     }

@@ -23,9 +23,17 @@ final class Window {
         return total < pool || byShard[shard] < Math.max(1, pool / byShard.length);
     }
 
-    /** Changes the size of the pool, between a quarter of its initial size and all of it. */
-    void resizeBy(int weight) {
-        pool = Math.max(initialPool / 4, Math.min(initialPool, pool + weight));
+    int inFlight() {
+        return total;
+    }
+
+    int pool() {
+        return pool;
+    }
+
+    /** Sets the size of the pool, to a quarter of its initial size at least. */
+    void resize(int size) {
+        pool = Math.max(initialPool / 4, size);
     }
 
     void enter(int shard, int weight) {

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * Lets the lanes of a member form their batches together, in rounds, so that each round costs one
@@ -27,11 +28,15 @@ final class GroupCommit {
     /** The longest that a round delays the next, so that one slow shard cannot stop the others. */
     static final Duration DELAY_LIMIT = Duration.ofMillis(20);
 
+    /** The same if the quorum is far away. A round then waits for the network, and not for a sync. */
+    private static final Duration FAR_DELAY_LIMIT = Duration.ofMillis(2);
+
     private static final Logger LOG = System.getLogger(GroupCommit.class.getName());
 
     private final boolean enabled;
     private final Timers timers;
     private final Ticker ticker;
+    private final BooleanSupplier isFar;
 
     // Owned by the coordination context.
     /** The lanes that wait, each with the size of its next batch. */
@@ -43,7 +48,7 @@ final class GroupCommit {
     private boolean scheduled;
     private Optional<Timers.Timer> alarm = Optional.empty();
 
-    private static final class Round {
+    private final class Round {
         private final long beganNanos;
         private final int commands;
         /** The round's writes and reads in flight, plus one while it begins. */
@@ -55,7 +60,7 @@ final class GroupCommit {
         Round(long beganNanos, int commands) {
             this.beganNanos = beganNanos;
             this.commands = commands;
-            this.untilNanos = beganNanos + DELAY_LIMIT.toNanos();
+            this.untilNanos = beganNanos + delayLimitNanos();
         }
 
         /** Requires less than its own size, or rounds could only grow under a steady load. */
@@ -65,7 +70,8 @@ final class GroupCommit {
     }
 
     /** @param enabled false lets each lane begin at once */
-    GroupCommit(boolean enabled, Timers timers, Ticker ticker) {
+    GroupCommit(boolean enabled, Timers timers, Ticker ticker, BooleanSupplier isFar) {
+        this.isFar = isFar;
         this.enabled = enabled;
         this.timers = timers;
         this.ticker = ticker;
@@ -102,7 +108,7 @@ final class GroupCommit {
     private void confirmed(Round round) {
         if (--round.unconfirmed == 0 && round == last) {
             long nowNanos = ticker.nanoTime();
-            round.untilNanos = nowNanos + Math.min(nowNanos - round.beganNanos, DELAY_LIMIT.toNanos());
+            round.untilNanos = nowNanos + Math.min(nowNanos - round.beganNanos, delayLimitNanos());
             cancelAlarm();
             scheduleRound();
         }
@@ -121,6 +127,10 @@ final class GroupCommit {
         } else if (alarm.isEmpty()) {
             alarm = Optional.of(timers.after(Duration.ofNanos(leftNanos), this::begin));
         }
+    }
+
+    private long delayLimitNanos() {
+        return (isFar.getAsBoolean() ? FAR_DELAY_LIMIT : DELAY_LIMIT).toNanos();
     }
 
     private void cancelAlarm() {

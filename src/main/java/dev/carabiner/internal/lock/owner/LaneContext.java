@@ -13,6 +13,7 @@ import dev.carabiner.internal.lock.rules.LockRules;
 import dev.carabiner.internal.lock.rules.SoftMemory;
 import dev.carabiner.internal.lock.rules.TombstoneMemory;
 import dev.carabiner.internal.lock.rules.WaitMemory;
+import dev.carabiner.internal.ports.Distances;
 import dev.carabiner.internal.ports.RingView;
 import dev.carabiner.internal.ports.SharedRing;
 import dev.carabiner.internal.ports.Ticker;
@@ -20,6 +21,7 @@ import dev.carabiner.internal.ports.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** What all lanes of one member share. */
@@ -45,6 +47,7 @@ public final class LaneContext {
     private final GroupCommit groupCommit;
     private final InboxMemory inboxes;
     private final Pacer moves;
+    private final Supplier<Distances> distances;
 
     // Owned by the coordination context.
     private long commits;
@@ -61,6 +64,7 @@ public final class LaneContext {
         this.ticker = ports.ticker();
         this.timers = ports.timers();
         this.observer = ports.observer();
+        this.distances = ports.distances();
         this.ring = ring;
         this.limits = settings.limits();
         this.rules = new LockRules(settings.limits());
@@ -72,7 +76,8 @@ public final class LaneContext {
         this.replicated = settings.strict();
         this.coldStartGrace = settings.coldStartGrace();
         this.deadlines = new Deadlines(timers);
-        this.groupCommit = new GroupCommit(settings.durable(), timers, ticker);
+        this.groupCommit = new GroupCommit(
+                settings.durable(), timers, ticker, () -> distances.get().isQuorumFar());
         this.inboxes = new InboxMemory(settings.waitBytes());
         this.moves = new Pacer(timers, MOVE_LIMIT);
     }
@@ -100,7 +105,12 @@ public final class LaneContext {
 
     /** Returns the result of a call of the register, but fails if the call takes too long. */
     <T> Future<T> withTimeout(Future<T> call) {
-        return deadlines.within(Commit.REGISTER_TIMEOUT, "register of a shard", call);
+        return deadlines.within(
+                Commit.REGISTER_TIMEOUT.plus(distances.get().commit().multipliedBy(2)), "register of a shard", call);
+    }
+
+    Distances distances() {
+        return distances.get();
     }
 
     GroupCommit groupCommit() {

@@ -4,6 +4,7 @@ import dev.carabiner.internal.lock.messages.MemberMessage.HandedOver.HandoverSta
 import dev.carabiner.internal.lock.messages.ShardStateCodec;
 import dev.carabiner.internal.lock.messages.StoredShard;
 import dev.carabiner.internal.lock.rules.ClockReading;
+import dev.carabiner.internal.lock.rules.LockLimits;
 import dev.carabiner.internal.lock.rules.Ownership;
 import dev.carabiner.internal.lock.rules.ShardState;
 import dev.carabiner.internal.lock.rules.SoftState;
@@ -16,7 +17,9 @@ import io.vertx.core.buffer.Buffer;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -28,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  * Makes this member the owner of one shard. It reads the ring, reads the shard's register, requests
  * a handover if another member of the ring owns the shard, and commits the next epoch under its own
  * id. It retries until the claim is committed, or the ring names another member.
+ *
+ * <p>Each read is a round trip to a quorum. So both reads travel together, and the leader, which
+ * has the shard's value already, reads only the ring, while the handover runs.
  */
 final class ShardClaim {
     /**
@@ -46,6 +52,9 @@ final class ShardClaim {
      */
     private static final Duration RING_AGE_LIMIT = Duration.ofSeconds(5);
 
+    /** The request, and two commits of a follower: its batch in flight, and the handover. */
+    private static final int TRIPS_OF_A_HANDOVER = 5;
+
     private static final Duration RETRY_DELAY = Duration.ofMillis(100);
     private static final Logger LOG = System.getLogger(ShardClaim.class.getName());
 
@@ -61,6 +70,7 @@ final class ShardClaim {
     private Optional<Committed> committed = Optional.empty();
     private long handoverEndNanos;
     private long ringReadNanos;
+    private Future<RingView> ringRead = Future.failedFuture("not read yet");
     /** Whether the handover request was resent because the connection had closed. */
     private boolean requestResent;
 
@@ -81,9 +91,21 @@ final class ShardClaim {
         this.receivedHandover = receivedHandover;
     }
 
-    /** Starts the claim. Empty if the ring names another owner; never fails. */
-    Future<Optional<ShardLane.Serving>> run() {
-        readRing();
+    /**
+     * Starts the claim. Empty if the ring names another owner; never fails.
+     *
+     * @param ringIsNew whether the ring has just arrived, and so justifies a request for a handover
+     */
+    Future<Optional<ShardLane.Serving>> run(boolean ringIsNew) {
+        ifReadable(() -> register.peek().filter(known -> ringIsNew).flatMap(ShardStateCodec::ownerEpochOf), owner -> {
+            if (owner.isPresent()
+                    && isAnother(owner.get().owner(), context.ring().view())) {
+                refreshRing();
+                requestHandover(owner.get());
+            } else {
+                readRing();
+            }
+        });
         return outcome.future();
     }
 
@@ -122,21 +144,27 @@ final class ShardClaim {
         if (closed) {
             return;
         }
-        // Use only a ring that was read after the claim began. An older one may be out of date.
-        ringReadNanos = context.now().nanos();
-        context.ring().refresh().onComplete(view -> {
+        refreshRing();
+        Future<@Nullable Buffer> value = context.withTimeout(register.read());
+        ringRead.onComplete(view -> {
             if (view.failed()) {
                 later(this::readRing);
             } else if (!context.owns(view.result(), shard)) {
                 outcome.complete(Optional.empty());
             } else {
-                readRegister(view.result());
+                onRing(view.result(), value);
             }
         });
     }
 
-    private void readRegister(RingView view) {
-        context.withTimeout(register.read()).onComplete(found -> {
+    /** Use only a ring that was read after the claim began. An older one may be out of date. */
+    private void refreshRing() {
+        ringReadNanos = context.now().nanos();
+        ringRead = context.ring().refresh();
+    }
+
+    private void onRing(RingView view, Future<@Nullable Buffer> value) {
+        value.onComplete(found -> {
             if (found.failed()) {
                 later(this::readRing);
                 return;
@@ -152,11 +180,7 @@ final class ShardClaim {
                 if (living.isPresent() && !requestedFrom.equals(living)) {
                     requestHandover(living.get());
                 } else {
-                    context.runPaced(
-                            bytes,
-                            () -> ifReadable(
-                                    () -> Optional.ofNullable(bytes).map(ShardStateCodec::decode),
-                                    state -> claim(bytes, state)));
+                    claim(bytes);
                 }
             });
         });
@@ -186,7 +210,8 @@ final class ShardClaim {
     private void requestHandover(Ownership.OwnerEpoch ownerEpoch) {
         requestedFrom = Optional.of(ownerEpoch);
         requestResent = false;
-        handoverEndNanos = context.now().nanos() + WHOLE_HANDOVER_TIMEOUT.toNanos();
+        handoverEndNanos = context.now().nanos()
+                + WHOLE_HANDOVER_TIMEOUT.plus(handoverTrips()).toNanos();
         awaitHandover();
         context.output().requestHandover(ownerEpoch.owner(), shard, ownerEpoch.epoch());
     }
@@ -194,15 +219,38 @@ final class ShardClaim {
     private void awaitHandover() {
         handoverTimer.ifPresent(Timers.Timer::cancel);
         long leftNanos = Math.max(0, handoverEndNanos - context.now().nanos());
-        Duration silence = Duration.ofNanos(Math.min(HANDOVER_TIMEOUT.toNanos(), leftNanos));
+        Duration silence =
+                Duration.ofNanos(Math.min(HANDOVER_TIMEOUT.plus(handoverTrips()).toNanos(), leftNanos));
         handoverTimer = Optional.of(context.timers().after(silence, this::stopAwaitingHandover));
     }
 
-    /** Reads the ring again: by now it may name another member, which may be serving already. */
+    /**
+     * Claims a shard that is known to have no owner. Otherwise reads the ring again: by now it may
+     * name another member, which may be serving already.
+     */
     private void stopAwaitingHandover() {
         handoverTimer.ifPresent(Timers.Timer::cancel);
         handoverTimer = Optional.empty();
-        readRing();
+        boolean isStillOurs =
+                !closed && ringRead.succeeded() && context.owns(context.ring().view(), shard);
+        ifReadable(
+                () -> register.peek()
+                        .filter(known -> isStillOurs
+                                && ShardStateCodec.ownerEpochOf(known).isEmpty()),
+                handedOver -> handedOver.ifPresentOrElse(this::claim, this::readRing));
+    }
+
+    private Duration handoverTrips() {
+        Duration reply = context.distances()
+                .slowestReply(List.of(requestedFrom.orElseThrow().owner()));
+        return Collections.max(List.of(reply, context.distances().commit())).multipliedBy(TRIPS_OF_A_HANDOVER);
+    }
+
+    private void claim(@Nullable Buffer bytes) {
+        context.runPaced(
+                bytes,
+                () -> ifReadable(
+                        () -> Optional.ofNullable(bytes).map(ShardStateCodec::decode), state -> claim(bytes, state)));
     }
 
     private void claim(@Nullable Buffer bytes, Optional<ShardState> found) {
@@ -254,7 +302,10 @@ final class ShardClaim {
                 found,
                 stored.state(),
                 orderly.map(HandoverState::transfer),
-                coordinators,
+                new Ownership.Reclaims(
+                        coordinators,
+                        LockLimits.RECLAIM_PERIOD.plus(
+                                context.distances().slowestReply(coordinators).multipliedBy(2))),
                 context.coldStartGrace(),
                 context.memory(),
                 now);

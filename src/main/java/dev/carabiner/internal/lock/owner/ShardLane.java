@@ -104,9 +104,7 @@ public final class ShardLane {
         for (LockCommand command : commands) {
             inbox.offer(command).ifPresent(refused -> context.output().reply(command.origin(), refused));
         }
-        if (isIdle()) {
-            ringChanged();
-        }
+        claimIfNamed(/* ringIsNew= */ false);
         if (isIdle()) {
             replyMoved(inbox.drain());
         }
@@ -118,16 +116,17 @@ public final class ShardLane {
      * keeps it until the new owner requests a handover.
      */
     public void ringChanged() {
-        if (isIdle() && !closed && context.owns(context.ring().view(), shard)) {
-            startClaim();
-        }
+        claimIfNamed(/* ringIsNew= */ true);
         pump(); // The members may write another format now.
     }
 
-    private void startClaim() {
+    private void claimIfNamed(boolean ringIsNew) {
+        if (!isIdle() || closed || !context.owns(context.ring().view(), shard)) {
+            return;
+        }
         ShardClaim started = new ShardClaim(context, shard, register, handoverInbox::received);
         claim = started;
-        started.run().onSuccess(outcome -> {
+        started.run(ringIsNew).onSuccess(outcome -> {
             claim = null;
             if (outcome.isPresent()) {
                 Serving claimed = outcome.get();
@@ -140,12 +139,30 @@ public final class ShardLane {
                         claimed.state().epoch());
                 context.observer().shardClaimed();
                 context.output().broadcastClaim(shard, claimed.state().epoch());
-                pump();
+                beginToServe(claimed);
             } else {
                 replyMoved(inbox.drain());
                 replyToSuccessor(Optional.empty());
             }
         });
+    }
+
+    /**
+     * Gives far members a round trip to reclaim their waits. Before that, each acquire would have to
+     * queue, and a grant from the queue takes three round trips more.
+     */
+    private void beginToServe(Serving claimed) {
+        Duration roundTrip = context.distances().commit();
+        busy = claimed.soft().awaitsReclaims()
+                && !isDue(claimed)
+                && context.distances().isQuorumFar();
+        if (busy) {
+            stepTimer = Optional.of(context.timers().after(roundTrip.plus(roundTrip.dividedBy(4)), () -> {
+                busy = false;
+                pump();
+            }));
+        }
+        pump();
     }
 
     /**
@@ -422,7 +439,7 @@ public final class ShardLane {
     }
 
     private void claimIfOwner() {
-        context.ring().refresh().onComplete(view -> ringChanged());
+        context.ring().refresh().onComplete(view -> claimIfNamed(view.succeeded()));
     }
 
     private void handOver(Serving current) {

@@ -27,7 +27,7 @@ public final class Watermarks {
     private final Map<String, TreeSet<Long>> arrived = new HashMap<>();
 
     public Watermarks(LockLimits limits) {
-        this.replayLimit = REPLAY_WINDOWS * limits.window();
+        this.replayLimit = REPLAY_WINDOWS * LockLimits.WINDOW_GROWTH_LIMIT * limits.window();
     }
 
     public void update(String coordinator, long lowest) {

@@ -48,6 +48,9 @@ public record LockLimits(
      */
     public static final Duration MINIMUM_HOLD_TERM_LIMIT = Duration.ofSeconds(30);
 
+    /** The most by which distance multiplies the {@link #window}. */
+    public static final int WINDOW_GROWTH_LIMIT = 4;
+
     /** The most bytes of leases in a shard. Some commits write the whole shard. */
     public static final int SHARD_BYTES_LIMIT = 16 << 20;
 

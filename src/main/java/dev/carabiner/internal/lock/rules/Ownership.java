@@ -22,6 +22,9 @@ public final class Ownership {
     /** One ownership of a shard: the owner, and the epoch that its claim began. */
     public record OwnerEpoch(String owner, long epoch) {}
 
+    /** The members that are to reclaim their waits, and how long a new owner waits for them. */
+    public record Reclaims(Set<String> coordinators, Duration period) {}
+
     /**
      * The state that a claim commits. Its epoch is at least the last token. Tokens rise even when
      * the register is lost, restored or replaced by that of another group. So epochs do too, and a
@@ -51,8 +54,7 @@ public final class Ownership {
      *
      * @param found the state that the claim replaced
      * @param transfer the soft state that the former owner sent with exactly that state, if any
-     * @param coordinators the members that are to reclaim their waits, if the former owner
-     *     sent nothing
+     * @param reclaims what to wait for, if the former owner sent nothing
      * @param grace how long a new register grants nothing, whichever member owns it. The base of
      *     tokens counts seconds, so a restarted cluster must not grant in the second in which it
      *     stopped
@@ -62,7 +64,7 @@ public final class Ownership {
             Optional<ShardState> found,
             ShardState claimed,
             Optional<SoftTransfer> transfer,
-            Set<String> coordinators,
+            Reclaims reclaims,
             Duration grace,
             SoftMemory memory,
             ClockReading now) {
@@ -90,7 +92,8 @@ public final class Ownership {
             soft.startGrace(now.nanos() + graceLeft.toNanos());
         }
         if (transfer.isEmpty()) {
-            soft.startReclaimPeriod(coordinators, now.nanos() + LockLimits.RECLAIM_PERIOD.toNanos());
+            soft.startReclaimPeriod(
+                    reclaims.coordinators(), now.nanos() + reclaims.period().toNanos());
         } else {
             // The handover has brought all waits. Some may fit already, because the former owner's
             // shard may have been full. The end of this empty reclaim period grants to them.

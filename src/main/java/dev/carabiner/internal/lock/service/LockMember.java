@@ -304,7 +304,7 @@ public final class LockMember {
         members = now;
         lanes.forEach(ShardLane::ringChanged);
         // Reclaims go first, so that older waits reach a new owner before the retried acquires.
-        coordinator.reclaimer().reclaimAll();
+        coordinator.ringChanged();
         router.ringChanged(view);
         watches.ringChanged(view);
     }

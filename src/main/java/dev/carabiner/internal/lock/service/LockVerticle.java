@@ -7,6 +7,7 @@ import dev.carabiner.internal.mesh.Endpoint;
 import dev.carabiner.internal.mesh.Mesh;
 import dev.carabiner.internal.mesh.MeshBus;
 import dev.carabiner.internal.mesh.Peer;
+import dev.carabiner.internal.ports.Distances;
 import dev.carabiner.internal.ports.Register;
 import dev.carabiner.internal.ports.RingView;
 import dev.carabiner.internal.ports.SharedRing;
@@ -22,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 
 /**
  * Runs the {@link LockMember} of this member on the coordination context, with the real clocks,
@@ -35,6 +37,7 @@ public final class LockVerticle extends VerticleBase {
     private final IntFunction<Register> registers;
     private final LockObserver observer;
     private final Mesh mesh;
+    private final Supplier<Distances> distances;
 
     private volatile Optional<LockMember> member = Optional.empty();
 
@@ -47,7 +50,9 @@ public final class LockVerticle extends VerticleBase {
             LockSettings settings,
             IntFunction<Register> registers,
             LockObserver observer,
-            Mesh mesh) {
+            Mesh mesh,
+            Supplier<Distances> distances) {
+        this.distances = distances;
         this.memberId = memberId;
         this.ring = ring;
         this.settings = settings;
@@ -62,7 +67,8 @@ public final class LockVerticle extends VerticleBase {
         return CallerPromise.call(vertx, coordination(), () -> {
             MeshBus bus = new MeshBus(
                     mesh, memberId, bytes -> member.filter(here -> !stopped).ifPresent(here -> here.onMessage(bytes)));
-            LockPorts ports = new LockPorts(memberId, new SystemTicker(), timers(), bus, registers, observer);
+            LockPorts ports =
+                    new LockPorts(memberId, new SystemTicker(), timers(), bus, registers, distances, observer);
             ring.onChange(this::connect);
             connect(ring.view());
             LockMember started = new LockMember(ports, ring, settings);

@@ -1025,6 +1025,7 @@ paths:
                       durable: [node-1, node-2, node-3]
                       missing: []
                       slow: []
+                      starved: []
                       required: 3
                       survives: 1
                       state: 'whole: all 3 voters are present; each voter has a data directory, so leases survive a restart of all members'
@@ -1801,6 +1802,10 @@ components:
               description: |
                 The names of the voters whose disks are slow: for over a tenth of the recent time, a sync has been taking
                 more than 100 ms. Members of 0.2.0 and earlier omit the field.
+            starved:
+              type: array
+              items: {$ref: '#/components/schemas/MemberName'}
+              description: The names of the voters that lack processor time. Members of 0.3.0 and earlier omit the field.
             required: {type: integer, minimum: 1, description: The target number of voters.}
             survives:
               type: integer

@@ -50,7 +50,13 @@ final class OperationBatcherTest {
 
     private Register register(int shard) {
         return new VersionedRegister(
-                "shard/" + shard, operations, turns, operations::once, ProductionTokens.create(), Optional::empty);
+                "shard/" + shard,
+                operations,
+                turns,
+                operations::once,
+                ProductionTokens.create(),
+                Optional::empty,
+                () -> false);
     }
 
     /** Returns three registers that have written the token 2. */

@@ -47,7 +47,13 @@ final class VersionedRegisterTest {
 
     private VersionedRegister register(String name) {
         return new VersionedRegister(
-                name, operations, new OperationBatcher(time, operations), operations::once, TOKENS, () -> replica);
+                name,
+                operations,
+                new OperationBatcher(time, operations),
+                operations::once,
+                TOKENS,
+                () -> replica,
+                () -> false);
     }
 
     private Optional<String> carry(long id, Operation operation) {

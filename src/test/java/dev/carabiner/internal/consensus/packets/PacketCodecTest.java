@@ -13,6 +13,7 @@ import dev.carabiner.internal.consensus.state.Registers;
 import dev.carabiner.internal.consensus.state.Version;
 import io.microraft.model.message.AppendEntriesRequest;
 import io.vertx.core.buffer.Buffer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,6 +56,12 @@ class PacketCodecTest {
             new Packet.Ping(5),
             new Packet.Pong(5),
             new Packet.DiskLag(1_200),
+            new Packet.Lag(Duration.ofMillis(1), Duration.ofMillis(2), true),
+            new Packet.Probe(5),
+            new Packet.ProbeReply(
+                    5,
+                    new Vitals(
+                            7, false, true, false, Duration.ofMillis(1), Duration.ofMillis(2), Duration.ofMillis(3))),
             new Packet.Call(9, "g", 3, new Operation.Forget("m")),
             new Packet.Call(9, "g", 3, new Operation.Count("c", OptionalLong.of(3), -1, "m", 7, 6)),
             new Packet.Call(9, "g", 3, new Operation.Count("c", OptionalLong.empty(), 1, "m", 7, 6)),

@@ -12,6 +12,7 @@ import dev.carabiner.internal.consensus.state.Registers;
 import dev.carabiner.internal.consensus.state.Version;
 import dev.carabiner.internal.consensus.storage.SeatState;
 import dev.carabiner.internal.consensus.storage.Storage;
+import dev.carabiner.internal.ports.Distances;
 import dev.carabiner.internal.ports.ManualTime;
 import io.microraft.model.log.LogEntry;
 import io.microraft.model.message.AppendEntriesRequest;
@@ -30,6 +31,7 @@ class ReplicationTest {
     private final ManualTime time = new ManualTime();
     private final List<String> sent = new ArrayList<>();
     private long applied;
+    private Duration toQuorum = Duration.ZERO;
     private final SeatLog log = new SeatLog(
             new SeatState(new Packet.Start(new Generation("0/g", 1, List.of("a")), "", new Registers())),
             Storage.NONE,
@@ -43,6 +45,7 @@ class ReplicationTest {
                 new Generation("0/g", 1, voters),
                 log,
                 new ConsensusEnvironment(time, time, new Random(1), LogLimits.DEFAULT),
+                () -> toQuorum,
                 (to, append) -> sent.add(to
                         + ((AppendEntriesRequest) append)
                                 .getLogEntries().stream()
@@ -217,5 +220,19 @@ class ReplicationTest {
         }
 
         assertThat(log.after(0).get(0).getOperation()).isEqualTo(old).isNotSameAs(old);
+    }
+
+    @Test
+    void entries_forAFarQuorum_doNotWaitForEarlierOnes_unlessItIsSilent() {
+        toQuorum = Distances.FAR;
+        Replication replication = leading("b", "c");
+        propose(replication, READ, "b", "c");
+        assertThat(sentWithin(Duration.ZERO)).containsExactly("b[4]", "c[4]");
+
+        propose(replication, READ);
+        assertThat(sentWithin(toQuorum.multipliedBy(3))).containsExactly("b[5]", "c[5]");
+
+        propose(replication, READ);
+        assertThat(sentWithin(Duration.ZERO)).isEmpty();
     }
 }

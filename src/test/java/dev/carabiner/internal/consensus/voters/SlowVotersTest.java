@@ -3,6 +3,7 @@ package dev.carabiner.internal.consensus.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.consensus.packets.Packet;
+import dev.carabiner.internal.consensus.packets.Vitals;
 import dev.carabiner.internal.consensus.packets.VotingStatus;
 import dev.carabiner.internal.consensus.state.Generation;
 import java.time.Duration;
@@ -19,7 +20,7 @@ class SlowVotersTest {
     private static final int REACHED = 5;
 
     private final List<String> sentTo = new ArrayList<>();
-    private int format = SlowVoters.FIRST_FORMAT;
+    private final int format = Vitals.FIRST_FORMAT;
     private long nowNanos;
     private final SlowVoters voters = new SlowVoters(
             "a",
@@ -49,7 +50,7 @@ class SlowVotersTest {
     }
 
     private boolean stepsDown(Generation generation, Duration lag) {
-        voters.tick(lag, nowNanos);
+        voters.tick(new Packet.Lag(lag, Duration.ZERO, false), format, nowNanos);
         return voters.shouldStepDown(generation, nowNanos);
     }
 
@@ -108,17 +109,24 @@ class SlowVotersTest {
     }
 
     @Test
-    void leader_besideMembersThatReportNothing_stepsDownOnlyOnceUntilItHasRecovered() {
-        format = SlowVoters.FIRST_FORMAT - 1;
+    void leader_besideAVoterThatHasRecovered_stepsDown() {
         follow("b", "c");
-        assertThat(stepsDown(THREE, SLOW)).isTrue();
+        voters.onReport("c", new Packet.Lag(SLOW, Duration.ZERO, true), nowNanos);
 
-        nowNanos += LeaderPlacement.HANDOVER_INTERVAL.toNanos();
+        assertThat(stepsDown(THREE, SLOW)).isTrue();
+    }
+
+    @Test
+    void starvedLeader_stepsDownOnlyAfterTheSwitch() {
+        Packet.Lag starved = new Packet.Lag(Duration.ZERO, SLOW, false);
         follow("b", "c");
-        assertThat(stepsDown(THREE, SLOW)).isFalse();
 
-        voters.tick(Duration.ZERO, nowNanos);
-        assertThat(stepsDown(THREE, SLOW)).isTrue();
+        voters.tick(starved, Vitals.FIRST_FORMAT - 1, nowNanos);
+        assertThat(voters.shouldStepDown(THREE, nowNanos)).isFalse();
+        assertThat(sentTo).isEmpty();
+
+        voters.tick(starved, Vitals.FIRST_FORMAT, nowNanos);
+        assertThat(voters.shouldStepDown(THREE, nowNanos)).isTrue();
     }
 
     @Test
@@ -126,19 +134,20 @@ class SlowVotersTest {
         voters.onReport("b", new Packet.DiskLag(SLOW.toMillis()), nowNanos);
         assertThat(voters.isSlow("b")).isTrue();
 
-        voters.tick(Duration.ZERO, nowNanos + MemberLiveness.SILENCE_TIMEOUT.toNanos());
+        voters.tick(
+                new Packet.Lag(Duration.ZERO, Duration.ZERO, false),
+                format,
+                nowNanos + MemberLiveness.SILENCE_TIMEOUT.toNanos());
         assertThat(voters.isSlow("b")).isFalse();
     }
 
     @Test
-    void lag_isSentOnlyIfItIsUnhealthy_andAllMembersCanReadIt() {
-        voters.tick(SlowVoters.HEALTHY_LIMIT.minusMillis(1), nowNanos);
-        format = SlowVoters.FIRST_FORMAT - 1;
-        voters.tick(SLOW, nowNanos);
+    void lag_isSentOnlyIfItIsUnhealthy() {
+        voters.tick(new Packet.Lag(SlowVoters.HEALTHY_LIMIT.minusMillis(1), Duration.ZERO, false), format, nowNanos);
+
         assertThat(sentTo).isEmpty();
 
-        format = SlowVoters.FIRST_FORMAT;
-        voters.tick(SlowVoters.HEALTHY_LIMIT, nowNanos);
+        voters.tick(new Packet.Lag(SlowVoters.HEALTHY_LIMIT, Duration.ZERO, false), format, nowNanos);
         assertThat(sentTo).containsExactly("b", "c");
     }
 }

@@ -172,6 +172,7 @@ public final class WireOperations implements Operations {
                                         List.of("node-1", "node-2"),
                                         List.of("10.0.0.7:5901"),
                                         List.of("node-1"),
+                                        List.of(),
                                         3,
                                         1,
                                         "whole: all 3 voters are present",

@@ -17,7 +17,7 @@ final class GroupCommitTest {
     private final ManualTime time = new ManualTime();
     private final long startNanos = time.nanoTime();
     private final List<String> batches = new ArrayList<>();
-    private GroupCommit group = new GroupCommit(true, time, time);
+    private GroupCommit group = new GroupCommit(true, time, time, () -> false);
 
     /** Acts as a {@link ShardLane} does, with commits that take a fixed time. */
     private final class Lane implements Runnable {
@@ -61,7 +61,7 @@ final class GroupCommitTest {
 
     @Test
     void withoutADirectory_eachLaneBeginsAtOnce() {
-        group = new GroupCommit(false, time, time);
+        group = new GroupCommit(false, time, time, () -> false);
         a.offer(8);
         time.passMillis(1);
         b.offer(1);

@@ -63,7 +63,7 @@ final class LockRulesPropertyTest {
                     Optional.empty(),
                     state,
                     Optional.empty(),
-                    Set.of(),
+                    TestLimits.reclaimsOf(Set.of()),
                     Duration.ofSeconds(random.nextInt(2)),
                     ShardBench.memory(),
                     now());
@@ -114,7 +114,13 @@ final class LockRulesPropertyTest {
             state.verify();
             Set<String> coordinators = random.nextBoolean() ? Set.copyOf(COORDINATORS) : Set.of("d");
             soft = Ownership.begin(
-                    found, state, transfer, coordinators, Duration.ofSeconds(1), ShardBench.memory(), now());
+                    found,
+                    state,
+                    transfer,
+                    TestLimits.reclaimsOf(coordinators),
+                    Duration.ofSeconds(1),
+                    ShardBench.memory(),
+                    now());
         }
 
         private void step(List<LockCommand> commands) {

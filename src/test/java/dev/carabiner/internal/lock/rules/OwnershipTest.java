@@ -349,7 +349,13 @@ final class OwnershipTest {
         ClockReading later = cold.now();
         ShardState claimed = Ownership.claim(Optional.of(over.next()), "m2", false, later);
         SoftState next = Ownership.begin(
-                Optional.of(over.next()), claimed, Optional.empty(), Set.of(), grace, ShardBench.memory(), later);
+                Optional.of(over.next()),
+                claimed,
+                Optional.empty(),
+                TestLimits.reclaimsOf(Set.of()),
+                grace,
+                ShardBench.memory(),
+                later);
         assertThat(next.graceMillis(later.nanos())).isZero();
     }
 
@@ -360,7 +366,13 @@ final class OwnershipTest {
         ShardState created =
                 Ownership.claim(Optional.empty(), "m1", false, start).withCommitId("m1:1");
         SoftState first = Ownership.begin(
-                Optional.empty(), created, Optional.empty(), Set.of(), grace, ShardBench.memory(), start);
+                Optional.empty(),
+                created,
+                Optional.empty(),
+                TestLimits.reclaimsOf(Set.of()),
+                grace,
+                ShardBench.memory(),
+                start);
         ClockReading later = new ClockReading(5_000_000_000L, ShardBench.WALL + 5_000);
         ShardState left = Ownership.handOver(created, first, later).withCommitId("m1:2");
         ShardState claimed =
@@ -369,7 +381,7 @@ final class OwnershipTest {
                 Optional.of(left),
                 claimed,
                 Optional.of(Ownership.transfer(left, first, later)),
-                Set.of(),
+                TestLimits.reclaimsOf(Set.of()),
                 grace,
                 ShardBench.memory(),
                 later);

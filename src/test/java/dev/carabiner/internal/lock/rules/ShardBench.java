@@ -47,8 +47,8 @@ final class ShardBench {
     static ShardBench cold(LockLimits limits, Duration grace, Set<String> coordinators) {
         ClockReading now = new ClockReading(Long.MAX_VALUE - 2_000_000_000L, WALL);
         ShardState claimed = Ownership.claim(Optional.empty(), "m1", false, now).withCommitId("m1:1");
-        SoftState soft =
-                Ownership.begin(Optional.empty(), claimed, Optional.empty(), coordinators, grace, memory(), now);
+        SoftState soft = Ownership.begin(
+                Optional.empty(), claimed, Optional.empty(), TestLimits.reclaimsOf(coordinators), grace, memory(), now);
         return new ShardBench(limits, claimed, soft, now.nanos());
     }
 
@@ -65,8 +65,14 @@ final class ShardBench {
     ShardBench loseRegisterAt(long wallMillis) {
         ClockReading now = new ClockReading(nanos, wallMillis);
         ShardState claimed = Ownership.claim(Optional.empty(), "m9", false, now).withCommitId("m9:1");
-        SoftState begun =
-                Ownership.begin(Optional.empty(), claimed, Optional.empty(), Set.of(), Duration.ZERO, memory(), now);
+        SoftState begun = Ownership.begin(
+                Optional.empty(),
+                claimed,
+                Optional.empty(),
+                TestLimits.reclaimsOf(Set.of()),
+                Duration.ZERO,
+                memory(),
+                now);
         return new ShardBench(limits, claimed, begun, nanos);
     }
 
@@ -75,7 +81,8 @@ final class ShardBench {
         Optional<ShardState> found =
                 Optional.of(state.raisedTo(state.lastToken().nextBase(), true));
         ShardState claimed = Ownership.claim(found, "m2", false, now()).withCommitId("m2:1");
-        SoftState begun = Ownership.begin(found, claimed, Optional.empty(), Set.of(), grace, memory(), now());
+        SoftState begun = Ownership.begin(
+                found, claimed, Optional.empty(), TestLimits.reclaimsOf(Set.of()), grace, memory(), now());
         return new ShardBench(limits, claimed, begun, nanos);
     }
 
@@ -102,8 +109,8 @@ final class ShardBench {
         ClockReading there = new ClockReading(nanos + 77_000_000_000_000L, WALL);
         ShardState claimed = Ownership.claim(found, owner, false, there).withCommitId(owner + ":1");
         claimed.verify();
-        SoftState begun =
-                Ownership.begin(found, claimed, transfer, Set.of(coordinators), Duration.ZERO, memory(), there);
+        SoftState begun = Ownership.begin(
+                found, claimed, transfer, TestLimits.reclaimsOf(Set.of(coordinators)), Duration.ZERO, memory(), there);
         return new ShardBench(limits, claimed, begun, there.nanos());
     }
 

@@ -1,5 +1,7 @@
 package dev.carabiner.internal.lock.rules;
 
+import java.util.Set;
+
 /** Lowers the limits that no setting changes, so that a few callers reach them. */
 public final class TestLimits {
     private TestLimits() {}
@@ -22,5 +24,9 @@ public final class TestLimits {
                 limits.tombstoneBytes(),
                 limits.leaseBytes(),
                 window);
+    }
+
+    public static Ownership.Reclaims reclaimsOf(Set<String> coordinators) {
+        return new Ownership.Reclaims(coordinators, LockLimits.RECLAIM_PERIOD);
     }
 }

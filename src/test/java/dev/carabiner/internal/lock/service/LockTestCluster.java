@@ -15,6 +15,7 @@ import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockLimits;
 import dev.carabiner.internal.lock.rules.LockReply;
 import dev.carabiner.internal.lock.rules.Principal;
+import dev.carabiner.internal.ports.Distances;
 import dev.carabiner.internal.ports.ManualRing;
 import dev.carabiner.internal.ports.ManualTime;
 import dev.carabiner.internal.ports.RingView;
@@ -91,7 +92,7 @@ public final class LockTestCluster {
         ManualRing ring = new ManualRing();
         LockSettings settings = new LockSettings(1, true, durable, grace, limits, 1_000, waitBytes, historyBytes);
         ScriptedBus bus = new ScriptedBus((to, bytes) -> deliver(to, MemberMessageCodec.decode(bytes)));
-        LockPorts ports = new LockPorts(id, time, time, bus, shard -> register, observer);
+        LockPorts ports = new LockPorts(id, time, time, bus, shard -> register, () -> Distances.NONE, observer);
         LockMember member = new LockMember(ports, ring, settings);
         members.put(id, member);
         rings.put(id, ring);

@@ -47,6 +47,9 @@ export function judge(raft) {
     const risk = survivesRestart(raft) ? 'Another failure stops the cluster' : 'The cluster cannot survive another failure';
     return { ...told, level: 'warn', title: `${title}. ${risk}` };
   }
+  if (level === 'good' && raft.starved?.length > 0) {
+    return { ...told, level: 'warn', title: `Too little processor time: ${raft.starved.join(', ')}` };
+  }
   if (level === 'good' && raft.slow?.length > 0) {
     return { ...told, level: 'warn', title: `Slow disk: ${raft.slow.join(', ')}` };
   }

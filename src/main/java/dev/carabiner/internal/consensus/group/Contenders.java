@@ -1,0 +1,238 @@
+package dev.carabiner.internal.consensus.group;
+
+import dev.carabiner.internal.consensus.packets.Packet;
+import dev.carabiner.internal.consensus.packets.PacketSender;
+import dev.carabiner.internal.consensus.packets.Vitals;
+import dev.carabiner.internal.consensus.packets.VotingStatus;
+import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.voters.OtherMembers;
+import dev.carabiner.internal.consensus.voters.OwnHealth;
+import dev.carabiner.internal.consensus.voters.PeerConnections;
+import dev.carabiner.internal.consensus.voters.RoundTrips;
+import dev.carabiner.internal.consensus.voters.Succession;
+import dev.carabiner.internal.consensus.voters.Succession.Contender;
+import dev.carabiner.internal.consensus.voters.Succession.Health;
+import dev.carabiner.internal.ports.Distances;
+import dev.carabiner.internal.ports.Ticker;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Exchanges lags and {@link Vitals} with the other members, and so knows how fit each voter is to
+ * lead. Before the switch to format 7 it knows no contender, and no distance.
+ */
+public final class Contenders {
+    private static final Duration PROBE_INTERVAL = Duration.ofSeconds(1);
+
+    /** For how long a member that gave way ranks last. It doubles each time, up to the limit. */
+    private static final Duration FIRST_PENALTY = Duration.ofMinutes(1);
+
+    private static final Duration PENALTY_LIMIT = Duration.ofMinutes(64);
+
+    /** For how long the compilers of a new JVM can starve its event loop. */
+    private static final Duration WARM_UP = Duration.ofMinutes(1);
+
+    /** For how long a starved leader stays if all voters were starved in turn. Only a try shows whether one has recovered. */
+    private static final Duration STAY_PERIOD = Duration.ofMinutes(10);
+
+    private final String self;
+    private final PeerConnections peers;
+    private final OtherMembers others;
+    private final PacketSender sender;
+    private final Ticker ticker;
+    private final OwnHealth health;
+    private final RoundTrips trips;
+    private final long startedNanos;
+
+    // Owned by the coordination context. Times count from the start.
+    private final Map<String, Packet.Announcement> announcements = new HashMap<>();
+    private Optional<Vitals> own = Optional.empty();
+    private Distances distances = Distances.NONE;
+    private Duration toQuorum = Duration.ZERO;
+    private Duration nextProbe = Duration.ZERO;
+    private Duration penalty = Duration.ZERO;
+    private Duration penaltyEnd = Duration.ZERO;
+    private boolean stopping;
+    private boolean wasStarved;
+    private Duration stayUntil = Duration.ZERO;
+    private Optional<Generation> led = Optional.empty();
+
+    public Contenders(
+            String self,
+            PeerConnections peers,
+            OtherMembers others,
+            ConsensusEnvironment environment,
+            PacketSender sender) {
+        this.self = self;
+        this.peers = peers;
+        this.others = others;
+        this.sender = sender;
+        this.ticker = environment.ticker();
+        this.health = new OwnHealth(environment.timers(), ticker, environment.storage());
+        this.trips = new RoundTrips(self);
+        this.startedNanos = ticker.nanoTime();
+    }
+
+    /** @param format that the cluster is known to write */
+    public void tick(Optional<Generation> generation, Optional<String> leader, int format) {
+        others.slowVoters().tick(health.lag(), format, ticker.nanoTime());
+        if (!others.slowVoters().isStarved(self)) {
+            stayUntil = Duration.ZERO;
+        }
+        if (generation.isEmpty() || format < Vitals.FIRST_FORMAT) {
+            own = Optional.empty();
+            return;
+        }
+        Generation present = generation.get();
+        if (leader.equals(Optional.of(self))) {
+            led = generation;
+        } else if (leader.isPresent() && led.equals(generation)) {
+            onGaveWay(); // It was voted out: a handover would have begun another generation.
+        }
+        boolean gaveWay = age().compareTo(penaltyEnd) < 0;
+        toQuorum = trips.toQuorum(present);
+        distances = trips.distances(trips.commit(present, leader));
+        own = Optional.of(new Vitals(
+                peers.priority(),
+                stopping,
+                gaveWay,
+                gaveWay && wasStarved,
+                health.stall(),
+                trips.medianToQuorum(present),
+                distances.commit()));
+        if (age().compareTo(nextProbe) >= 0) {
+            nextProbe = age().plus(PROBE_INTERVAL);
+            peers.connected().forEach(id -> sender.send(id, new Packet.Probe(age().toNanos())));
+        }
+    }
+
+    /** Handles a packet about health or distance. Returns false for any other. */
+    public boolean receive(String from, Packet packet) {
+        if (packet instanceof Packet.DiskLag lag) {
+            others.slowVoters().onReport(from, lag, ticker.nanoTime());
+        } else if (packet instanceof Packet.Lag lag) {
+            others.slowVoters().onReport(from, lag, ticker.nanoTime());
+        } else if (packet instanceof Packet.Probe probe) {
+            own.ifPresent(vitals -> sender.send(from, new Packet.ProbeReply(probe.sentNanos(), vitals)));
+        } else if (packet instanceof Packet.ProbeReply reply) {
+            // The reply to an earlier process of this directory may seem to come from the future.
+            trips.onReply(from, age().minusNanos(reply.sentNanos()).abs(), reply.vitals(), health.stall());
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    public void onAnnouncement(String from, Packet.Announcement announcement) {
+        announcements.put(from, announcement);
+    }
+
+    public void onDisconnected(String id) {
+        announcements.remove(id);
+        trips.onDisconnected(id);
+        stayUntil = Duration.ZERO;
+    }
+
+    public Distances distances() {
+        return distances;
+    }
+
+    /** Returns this member's round trip to the nearest quorum. */
+    public Duration toQuorum() {
+        return toQuorum;
+    }
+
+    /** Returns the connected members that have announced this one as their leader. */
+    public List<String> followers() {
+        return announcements.entrySet().stream()
+                .filter(each -> own.isPresent() && each.getValue().leader().equals(self))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Sorts voters, the best first. Those that cannot lead, or have not told, come last. */
+    public List<String> order(List<String> voters) {
+        return Stream.concat(Succession.order(among(voters)).stream(), voters.stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Returns those of these voters that could lead now. */
+    List<Contender> among(List<String> voters) {
+        return voters.stream().flatMap(id -> contender(id).stream()).toList();
+    }
+
+    /** Whether a voter should lead instead of this member, for its priority or its distance. */
+    boolean isPreferred(String voter, Generation present) {
+        List<Contender> all = among(present.voters());
+        // The leader's best round trip stands against the voter's median, so jitter is no gain.
+        Optional<Contender> leader = contender(self)
+                .map(usual -> new Contender(self, usual.reach(), usual.health(), usual.priority(), toQuorum));
+        return all.size() == present.voters().size()
+                && Succession.shouldReplace(
+                        leader.orElseThrow(), contender(voter).orElseThrow(), all);
+    }
+
+    /**
+     * Whether any leader would be starved: each voter has given way already, or one has while this
+     * member is still warming up. The former ends early if this member recovers, or another restarts.
+     */
+    boolean areAllStarved(Generation present) {
+        long gaveWay = present.members()
+                .flatMap(id -> vitalsOf(id).stream())
+                .filter(Vitals::wasStarved)
+                .count();
+        if (gaveWay == present.members().count()) {
+            stayUntil = age().plus(STAY_PERIOD);
+        }
+        return age().compareTo(stayUntil) < 0 || (gaveWay > 0 && age().compareTo(WARM_UP) < 0);
+    }
+
+    void onGaveWay() {
+        led = Optional.empty();
+        wasStarved = others.slowVoters().isStarved(self);
+        boolean isFirst = penalty.isZero() || age().minus(penaltyEnd).compareTo(PENALTY_LIMIT) > 0;
+        penalty = isFirst ? FIRST_PENALTY : Collections.min(List.of(penalty.multipliedBy(2), PENALTY_LIMIT));
+        penaltyEnd = age().plus(penalty);
+    }
+
+    void onStopping() {
+        stopping = true;
+    }
+
+    public void close() {
+        health.close();
+    }
+
+    private Optional<Contender> contender(String id) {
+        Optional<Integer> reach = id.equals(self)
+                ? Optional.of(others.liveness().reachableCount())
+                : Optional.ofNullable(announcements.get(id))
+                        .filter(last -> last.votingStatus() == VotingStatus.ELIGIBLE
+                                && !last.unseated()
+                                && others.liveness().isReachable(id))
+                        .map(Packet.Announcement::reachableCount);
+        return vitalsOf(id)
+                .filter(vitals -> reach.isPresent() && !vitals.stopping())
+                .map(vitals -> new Contender(
+                        id, reach.orElseThrow(), healthOf(id, vitals), vitals.priority(), vitals.quorum()));
+    }
+
+    private Health healthOf(String id, Vitals vitals) {
+        return others.slowVoters().isLate(id) ? Health.LATE : vitals.gaveWay() ? Health.GAVE_WAY : Health.HEALTHY;
+    }
+
+    private Optional<Vitals> vitalsOf(String id) {
+        return id.equals(self) || own.isEmpty() ? own : trips.vitalsOf(id);
+    }
+
+    private Duration age() {
+        return Duration.ofNanos(ticker.nanoTime() - startedNanos);
+    }
+}

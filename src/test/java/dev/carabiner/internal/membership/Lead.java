@@ -1,0 +1,17 @@
+package dev.carabiner.internal.membership;
+
+import dev.carabiner.internal.ports.LiveMembers;
+import java.util.Optional;
+import java.util.Set;
+
+/** What a member knows of the lead. */
+record Lead(boolean leads, Optional<String> leader, Set<String> ids) implements LiveMembers {
+    Lead(boolean leads) {
+        this(leads, Optional.empty(), Set.of());
+    }
+
+    @Override
+    public boolean isFollowedBy(String id) {
+        return ids.contains(id);
+    }
+}
