@@ -335,6 +335,11 @@ final class Connection implements MemberSocket.Listener {
         }
     }
 
+    /** Returns the round trip to the member; zero while it is not known, or if there is no other member. */
+    Duration roundTrip(long nowNanos) {
+        return up && rotation.hasOthers() ? current.orElseThrow().roundTrip(nowNanos) : Duration.ZERO;
+    }
+
     /** Searches for the owner of the locks. Runs {@code onFound} if that is another member. */
     void searchOwner(Runnable onFound) {
         endSearch();

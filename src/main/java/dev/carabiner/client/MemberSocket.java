@@ -12,7 +12,10 @@ import io.vertx.core.http.WebSocketClient;
 import io.vertx.core.http.WebSocketConnectOptions;
 import io.vertx.core.http.WebSocketFrame;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class MemberSocket {
     private static final short DONE = 1000;
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
+    private static final int MEASURING_PINGS = 5;
 
     private final Address address;
     private final ClientWebSocket socket;
@@ -34,6 +38,8 @@ final class MemberSocket {
 
     private int refusals;
     private long refusedSinceNanos;
+    private OptionalLong pingedNanos = OptionalLong.empty();
+    private final List<Duration> roundTrips = new ArrayList<>();
 
     /** Receives the events of a socket. No event follows {@link #ended}. */
     interface Listener {
@@ -62,6 +68,7 @@ final class MemberSocket {
         socket.textMessageHandler(text -> member.onText(text));
         socket.binaryMessageHandler(bytes -> member.end(CloseReason.broken("sent binary data")));
         socket.frameHandler(member::onFrame);
+        socket.pongHandler(pong -> member.onPong());
         socket.exceptionHandler(broken -> member.end(CloseReason.of(broken)));
         socket.closeHandler(closed -> member.onClosed());
         return member;
@@ -186,9 +193,32 @@ final class MemberSocket {
      */
     boolean isSilentAt(long nowNanos) {
         if (!over && silence.takePing(nowNanos)) {
-            socket.writePing(Buffer.buffer()).onFailure(broken -> {});
+            ping(nowNanos);
         }
         return silence.isGone(nowNanos);
+    }
+
+    /** Returns the shortest of a few round trips. The first calls measure them, and return zero. */
+    Duration roundTrip(long nowNanos) {
+        if (roundTrips.size() == MEASURING_PINGS) {
+            return Collections.min(roundTrips);
+        }
+        if (!over && pingedNanos.isEmpty()) {
+            ping(nowNanos);
+        }
+        return Duration.ZERO;
+    }
+
+    private void ping(long nowNanos) {
+        pingedNanos = OptionalLong.of(pingedNanos.orElse(nowNanos));
+        socket.writePing(Buffer.buffer()).onFailure(broken -> {});
+    }
+
+    private void onPong() {
+        if (pingedNanos.isPresent() && roundTrips.size() < MEASURING_PINGS) {
+            roundTrips.add(Duration.ofNanos(System.nanoTime() - pingedNanos.getAsLong()));
+        }
+        pingedNanos = OptionalLong.empty();
     }
 
     /** Records a response, and whether it was {@code unavailable}. */

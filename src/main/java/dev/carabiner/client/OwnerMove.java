@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * Moves a busy link to the member that owns the locks. It first waits for the calls in flight, so
+ * Moves a link to the member that owns the locks. It first waits for the calls in flight, so
  * that none is sent twice. Owned by the context of the link.
  */
 final class OwnerMove {
@@ -31,9 +31,10 @@ final class OwnerMove {
         allowed = condition;
     }
 
-    /** Counts a new call, and searches for the owner if the link is busy enough. */
+    /** Counts a new call, and searches for the owner if that is worthwhile. */
     void admitted(Request request, Connection connection) {
-        if (preference.searchesAfter(request, System.nanoTime()) && allowed.getAsBoolean()) {
+        long now = System.nanoTime();
+        if (preference.searchesAfter(request, connection.roundTrip(now), now) && allowed.getAsBoolean()) {
             connection.searchOwner(() -> beginDrain(connection));
         }
     }
@@ -50,7 +51,7 @@ final class OwnerMove {
     }
 
     private void beginDrain(Connection connection) {
-        Duration timeout = OwnerPreference.DRAIN_TIMEOUT;
+        Duration timeout = OwnerPreference.drainTimeout(connection.roundTrip(System.nanoTime()));
         if (drain.isEmpty() && calls.areFewAndNewerThan(System.nanoTime() - timeout.toNanos())) {
             long timer = vertx.setTimer(timeout.toMillis(), late -> {
                 endDrain(connection);

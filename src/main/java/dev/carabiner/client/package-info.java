@@ -1,9 +1,9 @@
 /**
  * The client: gives applications outside the cluster access to its locks, over a WebSocket.
  *
- * <p>May use {@code base.text}, {@code mapping}, {@code dev.carabiner}, {@code base.timing},
- * {@code holder}, {@code holder.async}, {@code holder.blocking}, {@code holder.lease},
- * {@code vertx} and {@code protocol}. It knows nothing of how members work.
+ * <p>May use {@code ports}, {@code base.text}, {@code mapping}, {@code dev.carabiner},
+ * {@code base.timing}, {@code holder}, {@code holder.async}, {@code holder.blocking},
+ * {@code holder.lease}, {@code vertx} and {@code protocol}. It knows nothing of how members work.
  *
  * <p>Entry class: {@link CarabinerClient}, which {@link BlockingClient} and {@link AsyncClient} run
  * on a Vert.x of their own. {@link SocketLink} keeps the calls,

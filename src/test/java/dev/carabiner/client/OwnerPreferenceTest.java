@@ -3,6 +3,7 @@ package dev.carabiner.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.json.JsonObject;
+import java.time.Duration;
 import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -12,15 +13,16 @@ final class OwnerPreferenceTest {
 
     private final OwnerPreference preference = new OwnerPreference(0);
 
-    private long searchesInHalfAMinute(int releasesASecond) {
+    private long searchesInHalfAMinute(int releasesASecond, int roundTripMillis) {
         return LongStream.range(0, 30L * releasesASecond)
-                .filter(i -> preference.searchesAfter(RELEASE, i * 1_000_000_000 / releasesASecond))
+                .filter(i -> preference.searchesAfter(
+                        RELEASE, Duration.ofMillis(roundTripMillis), i * 1_000_000_000 / releasesASecond))
                 .count();
     }
 
     @ParameterizedTest
-    @CsvSource({"90, 0", "110, 3", "10000, 3"})
-    void client_searchesOnlyWhileBusy_andRarely(int releasesASecond, int searches) {
-        assertThat(searchesInHalfAMinute(releasesASecond)).isEqualTo(searches);
+    @CsvSource({"90, 9, 0", "110, 0, 3", "10000, 0, 3", "1, 10, 3"})
+    void client_searchesOnlyWhileBusyOrFar_andRarely(int releasesASecond, int roundTripMillis, int searches) {
+        assertThat(searchesInHalfAMinute(releasesASecond, roundTripMillis)).isEqualTo(searches);
     }
 }
