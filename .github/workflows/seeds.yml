@@ -25,6 +25,7 @@ jobs:
           - { test: SpreadSimulationTest, seeds: carabiner.spreads=10000 }
           - { test: LoadSimulationTest, seeds: carabiner.loads=200 }
           - { test: SlowDiskSimulationTest, seeds: carabiner.disks=200 }
+          - { test: LeaderSimulationTest, seeds: carabiner.timed=100 }
           - { test: MembershipSimulationTest, seeds: carabiner.seeds=10000 }
           - { test: KeyedOrderSimulationTest, seeds: carabiner.seeds=1000 }
           - { test: MutantsTest, seeds: carabiner.mutants=10000 }

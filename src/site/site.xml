@@ -43,6 +43,7 @@
       <item name="Security" href="security.html"/>
       <item name="Containers" href="containers.html"/>
       <item name="Kubernetes" href="kubernetes.html"/>
+      <item name="Zones and regions" href="regions.html"/>
       <item name="Behind a proxy" href="proxies.html"/>
       <item name="Monitoring" href="monitoring.html"/>
       <item name="Troubleshooting" href="troubleshooting.html"/>
