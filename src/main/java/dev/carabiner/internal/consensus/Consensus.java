@@ -131,10 +131,10 @@ public final class Consensus {
                 self, plan, peers, storage, generations, others, joining, quorum, rival, this::send, transitions);
         this.contenders = new Contenders(self, peers, others, environment, this::send);
         this.duties = new LeaderDuties(
-                self, plan, others, new AbsentVoters(plan, others, this::format), operations, contenders, this::send);
+                self, plan, others, new AbsentVoters(plan, others), operations, contenders, this::send);
         this.transfer = new StateTransfer(generations, environment, this::send);
         this.floor = new TokenFloor(operations, environment.tokens(), environment.ticker());
-        this.resumption = new Resumption(plan, environment, floor, this::format);
+        this.resumption = new Resumption(plan, environment, floor);
         this.forwarded = new ForwardedCalls(duties, rival, resumption, this::send);
         VotingStatus votingStatus = votes ? VotingStatus.ELIGIBLE : VotingStatus.NON_VOTING;
         this.departure = new Departure(self, votingStatus, generations, operations, counters, others, storage);
@@ -302,7 +302,6 @@ public final class Consensus {
             resumption.onRestarted(from);
         } else if (packet instanceof Packet.LogEnd end) {
             restart.onLogEnd(from, end, now());
-
         } else if (packet instanceof Packet.Ping ping) {
             send(from, new Packet.Pong(ping.number()));
         } else if (packet instanceof Packet.Pong pong) {
@@ -479,13 +478,9 @@ public final class Consensus {
         storage.storeFormat(format());
     }
 
-    /**
-     * Returns the format that the cluster is known to write. A member that joined a parked group
-     * has never been served, and can tell only from the registers in its seat.
-     */
+    /** Returns the format that the cluster is known to write. */
     private int format() {
-        int proven = seat.map(Seat::registers).map(AbsentVoters::provenFormat).orElse(0);
-        return Math.min(peers.format(), Math.max(proven, Math.max(storage.format(), peers.writtenFormat())));
+        return Math.min(peers.format(), Math.max(storage.format(), peers.writtenFormat()));
     }
 
     private boolean isLeaderless(long now) {

@@ -9,7 +9,7 @@ package dev.carabiner.internal.keyed;
  *     be passed on again
  * @param send whether the sender wants to know that the message was delivered, and no reply
  * @param timeoutMillis how long the sender waits from now on
- * @param depth above 0 if a step of an entity has sent the message. Format 5 does not carry it
+ * @param depth above 0 if a step of an entity has sent the message
  */
 record KeyedEnvelope(String key, long version, boolean forwarded, boolean send, long timeoutMillis, int depth) {
     /** Messages for entities are never forwarded, so there the flag marks the question for the openings. */

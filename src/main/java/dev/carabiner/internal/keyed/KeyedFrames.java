@@ -12,9 +12,6 @@ final class KeyedFrames {
     private static final int REPLY = 2;
     private static final int FAILURE = 3;
 
-    /** The first format in which a request has a depth. */
-    private static final int DEPTH_FORMAT = 6;
-
     private KeyedFrames() {}
 
     /**
@@ -45,10 +42,8 @@ final class KeyedFrames {
                 .number(envelope.version())
                 .flag(envelope.forwarded())
                 .flag(envelope.send())
-                .number(envelope.timeoutMillis());
-        if (tag.format() >= DEPTH_FORMAT) {
-            out.number(envelope.depth());
-        }
+                .number(envelope.timeoutMillis())
+                .number(envelope.depth());
         return content.finish(out);
     }
 
@@ -73,13 +68,8 @@ final class KeyedFrames {
         switch (kind) {
             case REQUEST -> {
                 String address = in.text();
-                KeyedEnvelope envelope = new KeyedEnvelope(
-                        in.text(),
-                        in.number(),
-                        in.flag(),
-                        in.flag(),
-                        in.number(),
-                        in.format() >= DEPTH_FORMAT ? in.smallNumber() : 0);
+                KeyedEnvelope envelope =
+                        new KeyedEnvelope(in.text(), in.number(), in.flag(), in.flag(), in.number(), in.smallNumber());
                 cases.request(new Tag(number, in.format()), address, envelope, KeyedContent.read(codecs, in));
             }
             case REPLY -> cases.reply(number, KeyedContent.read(codecs, in));

@@ -17,8 +17,8 @@ final class AbsentVoterTest {
     private static final VoterPlan FIVE = new VoterPlan(5, true);
 
     /** Returns three members, of which one has crashed, one has stopped, and the first is left. */
-    private static ScriptedHosts shrunk(VoterPlan plan, int format) {
-        ScriptedHosts cluster = new ScriptedHosts(3, plan, format);
+    private static ScriptedHosts shrunk(VoterPlan plan) {
+        ScriptedHosts cluster = new ScriptedHosts(3, plan, Format.NEWEST);
         cluster.kill(2);
         cluster.runFor(2);
         cluster.stop(1);
@@ -51,12 +51,12 @@ final class AbsentVoterTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void voter_thatCrashedBeforeAGracefulRestart_makesAQuorum(boolean strict) {
-        assertServesWithTheAbsentVoter(shrunk(new VoterPlan(3, strict), Format.NEWEST));
+        assertServesWithTheAbsentVoter(shrunk(new VoterPlan(3, strict)));
     }
 
     @Test
     void voter_thatCrashedBeforeAllOthersRestarted_makesAQuorum() {
-        ScriptedHosts cluster = shrunk(THREE, Format.NEWEST);
+        ScriptedHosts cluster = shrunk(THREE);
         cluster.stop(0);
         assertServesWithTheAbsentVoter(cluster);
     }
@@ -123,13 +123,5 @@ final class AbsentVoterTest {
         cluster.start(2);
         cluster.serve();
         assertThat(voters(cluster)).containsExactly(cluster.voter(0), cluster.voter(2));
-    }
-
-    @Test
-    void seat_beforeFormatSix_staysVacant() {
-        ScriptedHosts cluster = shrunk(THREE, 5);
-        cluster.start(1);
-        cluster.serve();
-        assertThat(voters(cluster)).hasSize(2);
     }
 }

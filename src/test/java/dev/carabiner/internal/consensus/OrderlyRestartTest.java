@@ -84,11 +84,9 @@ final class OrderlyRestartTest {
         return hosts.processOf(survivors.get(0));
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {4, 5})
-    void members_besideALostDirectory_waitForTheOneThatStoppedLast(int format) {
+    @Test
+    void members_besideALostDirectory_waitForTheOneThatStoppedLast() {
         PowerHosts hosts = hosts(4, THREE);
-        hosts.format = format;
         startAll(hosts).all().forEach(this::stop);
         wipe(hosts.all().get(2));
 

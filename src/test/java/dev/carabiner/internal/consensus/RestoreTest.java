@@ -18,8 +18,8 @@ final class RestoreTest {
 
     /** A cluster, and the backup that was made right after its start. */
     private record Story(ScriptedHosts cluster, TokenTakers takers, Backup backup) {
-        static Story of(int members, VoterPlan plan, int format) {
-            ScriptedHosts cluster = new ScriptedHosts(members, plan, format);
+        static Story of(int members, VoterPlan plan) {
+            ScriptedHosts cluster = new ScriptedHosts(members, plan, Format.NEWEST);
             TokenTakers takers = cluster.hosts.takeTokens();
             cluster.serve();
             Backup backup = Backup.of(cluster.hosts);
@@ -87,7 +87,7 @@ final class RestoreTest {
 
     @Test
     void history_inALaterGeneration_givesWayToTheRestoredOne() {
-        Story story = Story.of(3, THREE, Format.NEWEST);
+        Story story = Story.of(3, THREE);
         int leader = story.cluster.leader().host.number;
         story.cluster.stop(leader);
         story.cluster.start(leader);
@@ -98,14 +98,14 @@ final class RestoreTest {
 
     @Test
     void history_inTheGenerationOfTheBackup_givesWay() {
-        Story story = Story.of(3, THREE, Format.NEWEST);
+        Story story = Story.of(3, THREE);
         story.restore(0, 1);
         story.assertLosers(2);
     }
 
     @Test
     void backup_thatEndsWithTheSealOfATimeline_getsANewFloor() {
-        Story story = Story.of(3, THREE, Format.NEWEST);
+        Story story = Story.of(3, THREE);
         story.resumeUntil(1, 0, 1, 2);
         story = new Story(story.cluster, story.takers, Backup.of(story.cluster.hosts));
         story.serve();
@@ -115,7 +115,7 @@ final class RestoreTest {
 
     @Test
     void timeline_whoseFirstElectionTakesLong_isNotBegunAgain() {
-        Story story = Story.of(3, THREE, Format.NEWEST);
+        Story story = Story.of(3, THREE);
         story.resumeUntil(2, 0, 1);
         Generation begun = story.cluster.hosts.history().newest();
         story.cluster.hosts.partition(story.cluster.at(0));
@@ -128,7 +128,7 @@ final class RestoreTest {
 
     @Test
     void history_ofAsManyGenerationsAsTheRestoredOne_givesWay() {
-        Story story = Story.of(3, THREE, Format.NEWEST);
+        Story story = Story.of(3, THREE);
         story.rotate();
         story.rotate();
         story.restore(0, 1);
@@ -138,7 +138,7 @@ final class RestoreTest {
 
     @Test
     void member_thatReturnsManyOutagesLater_andIsNoVoterAnyMore_reportsTheFork() {
-        Story story = Story.of(4, THREE, Format.NEWEST);
+        Story story = Story.of(4, THREE);
         story.cluster.kill(3);
         story.cluster.runFor(5);
         story = new Story(story.cluster, story.takers, Backup.of(story.cluster.hosts));
@@ -156,7 +156,7 @@ final class RestoreTest {
 
     @Test
     void restoredHistory_givesWayToOneThatResumedLater() {
-        Story story = Story.of(5, THREE, Format.NEWEST);
+        Story story = Story.of(5, THREE);
         int[] old = numbers(story.cluster, true);
         int[] spares = numbers(story.cluster, false);
         story.cluster.drain(old[0]);
@@ -178,16 +178,8 @@ final class RestoreTest {
     }
 
     @Test
-    void restoredHistory_beforeFormatSix_givesWayAndTakesItsTokensAlong() {
-        Story story = Story.of(3, THREE, 5);
-        story.rotate();
-        story.restore(0, 1);
-        story.assertLosers(0, 1);
-    }
-
-    @Test
     void laggingVoter_thatLeadsTwoOldCopies_raisesTheTokens() {
-        Story story = Story.of(3, THREE, Format.NEWEST);
+        Story story = Story.of(3, THREE);
         int lagging = (story.cluster.leader().host.number + 1) % 3;
         int[] others = {(lagging + 1) % 3, (lagging + 2) % 3};
         story.cluster.hosts.partition(story.cluster.at(lagging));
@@ -201,7 +193,7 @@ final class RestoreTest {
 
     @Test
     void laggingVoter_thatLeadsOneOldCopyAfterALongWait_raisesTheTokens() {
-        Story story = Story.of(3, THREE, Format.NEWEST);
+        Story story = Story.of(3, THREE);
         int lagging = (story.cluster.leader().host.number + 1) % 3;
         story.cluster.hosts.partition(story.cluster.at(lagging));
         story.cluster.runFor(3);
@@ -214,7 +206,7 @@ final class RestoreTest {
 
     @Test
     void parkedVoter_thatResumesAfterTheOldCopiesHaveServed_raisesTheTokens() {
-        Story story = Story.of(4, THREE, Format.NEWEST);
+        Story story = Story.of(4, THREE);
         int[] old = numbers(story.cluster, true);
         int spare = numbers(story.cluster, false)[0];
         List.of(spare, old[0], old[1]).forEach(story.cluster::stop);
@@ -248,7 +240,7 @@ final class RestoreTest {
 
     @Test
     void formerLeader_withEntriesThatWereNeverCommitted_reportsNoFork() {
-        Story story = Story.of(3, THREE, Format.NEWEST);
+        Story story = Story.of(3, THREE);
         int leader = story.cluster.leader().host.number;
         int[] others = {(leader + 1) % 3, (leader + 2) % 3};
         story.cluster.hosts.partition(story.cluster.at(leader));

@@ -99,7 +99,7 @@ final class KeyedFramesTest {
         KeyedFrames.Tag old = new KeyedFrames.Tag(9, Format.OLDEST);
         Read older = read(KeyedFrames.request(old, "address", ENVELOPE, KeyedContent.of(codecs, "body", options)));
         assertThat(older.text).isEqualTo("request 9 in " + Format.OLDEST + " address");
-        assertThat(older.envelope).isEqualTo(new KeyedEnvelope(ENVELOPE.key(), 7, false, true, 30_000, 0));
+        assertThat(older.envelope).isEqualTo(ENVELOPE);
         assertThat(older.content().body()).isEqualTo("body");
         assertThat(read(KeyedFrames.failure(tag(4), -503, "why")).text).isEqualTo("failure 4 -503 why");
         assertThat(read(KeyedFrames.failure(tag(5), 500, null)).text).isEqualTo("failure 5 500 null");

@@ -19,11 +19,6 @@ final class HistoryMutants {
                     failing("HistoryHandoverTest#piece_thatIsLost_isSentAgain_andALateReceiptSkipsNone"),
                     edit("HistoryHandover", "!isInFlight(receipt.number())", "successors.isEmpty()")),
             Mutant.of(
-                    "a history is handed over in format 5",
-                    "Members of the release before get no message that they cannot read.",
-                    failing("HistoryHandoverTest#handover_beforeTheSwitchToFormat6_sendsNothing"),
-                    edit("HistoryHandover", "FIRST_FORMAT = 6", "FIRST_FORMAT = 5")),
-            Mutant.of(
                     "a history counts as complete while leases may still end",
                     "The history says where it may be incomplete.",
                     failing("HistoryHandoverTest#member_thatStillServesAShard_leavesAGap"),

@@ -22,32 +22,22 @@ final class OutageMutants {
                     "absent: only the leader knows of a drain",
                     "It may restart before the group resumes.",
                     failing("AbsentVoterTest#voter_thatIsDrainedWhileTheGroupIsParked_getsNoSeat"),
-                    edit("AbsentVoters", "format.getAsInt() >= FIRST_FORMAT", "false")),
+                    edit("AbsentVoters", "allMatch(this::mayReturn)", "allMatch(any -> true)")),
             Mutant.of(
                     "absent: a stop counts as a drain",
                     "A voter that stops means to come back.",
                     failing("AbsentVoterTest#voters_ofFive_thatStoppedOrCrashed_makeAQuorum"),
-                    edit("Departure", "others.knowAbsentVoters()", "false")),
+                    edit("Departure", "&& mayReturn", "&& false")),
             Mutant.of(
                     "absent: a lost directory gets its seat back",
                     "It cannot come back.",
                     failing("AbsentVoterTest#voter_whoseDirectoryIsLost_getsNoSeat"),
                     edit("AbsentVoters", "&& !others.isNameTaken(voter)", "")),
             Mutant.of(
-                    "absent: voters are remembered before format 6",
-                    "The release before cannot read such a seal.",
-                    failing("AbsentVoterTest#seat_beforeFormatSix_staysVacant"),
-                    edit("AbsentVoters", "format.getAsInt() < FIRST_FORMAT", "false")),
-            Mutant.of(
                     "restore: a timeline takes the next number",
                     "Another history may have that one.",
                     failing("RestoreTest#history_ofAsManyGenerationsAsTheRestoredOne_givesWay"),
                     edit("Resumption", "present.numberAt(environment.ticker().wallMillis())", "present.number() + 1")),
-            Mutant.of(
-                    "restore: a timeline begins before format 6",
-                    "The release before cannot read such a seal.",
-                    failing("RestoreTest#restoredHistory_beforeFormatSix_givesWayAndTakesItsTokensAlong"),
-                    edit("Resumption", "format.getAsInt() < Timeline.FIRST_FORMAT ||", "")),
             Mutant.of(
                     "restore: the journal forgets the format",
                     "The first leader cannot read it from the registers.",

@@ -58,11 +58,7 @@ public final class Departure {
         }
         // The leader tells by this whether an absent voter is drained: see AbsentVoters. Nothing is
         // stored, so this member need not know which format the cluster writes.
-        if (votingStatus == VotingStatus.LEAVING
-                && mayReturn
-                && storage.isHealthy()
-                && storage.isUpgraded()
-                && others.knowAbsentVoters()) {
+        if (votingStatus == VotingStatus.LEAVING && mayReturn && storage.isHealthy() && storage.isUpgraded()) {
             return VotingStatus.STOPPING;
         }
         return votingStatus == VotingStatus.ELIGIBLE && !storage.isHealthy() ? VotingStatus.NON_VOTING : votingStatus;

@@ -17,7 +17,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.IntSupplier;
 
 /**
  * Ends an outage of a group with durable voters. Journals may have been replaced by old copies
@@ -26,7 +25,7 @@ import java.util.function.IntSupplier;
  *
  * <ol>
  *   <li>It raises the token floor to its clock, above the tokens of any other history.
- *   <li>From format 6 on, and with more than one voter, it begins a {@link Timeline}: it seals to a
+ *   <li>With more than one voter, it begins a {@link Timeline}: it seals to a
  *       generation with a number from its clock. If clocks are right, two histories then never
  *       serve under one number, the one that resumed last wins when they meet, and the members of
  *       the other one can tell: see {@link ForkCheck}.
@@ -42,7 +41,6 @@ public final class Resumption {
     private final VoterPlan plan;
     private final ConsensusEnvironment environment;
     private final TokenFloor floor;
-    private final IntSupplier format;
 
     // Owned by the coordination context.
     /** When this member last knew that its history served; empty if it never did. */
@@ -58,12 +56,10 @@ public final class Resumption {
     /** @param parent the last entry before the term in which the seat leads */
     private record Attempt(Seat seat, Version parent) {}
 
-    /** @param format returns the format that the cluster is known to write */
-    public Resumption(VoterPlan plan, ConsensusEnvironment environment, TokenFloor floor, IntSupplier format) {
+    public Resumption(VoterPlan plan, ConsensusEnvironment environment, TokenFloor floor) {
         this.plan = plan;
         this.environment = environment;
         this.floor = floor;
-        this.format = format;
     }
 
     /** A seal of an earlier term ends no outage, because it may come from a backup. */
@@ -152,9 +148,7 @@ public final class Resumption {
         // If the new files of a timeline take long to write, each would otherwise cause the next.
         boolean begun = timelineUnused && !haveMostRestarted(present);
         // One old copy of a single voter is a quorum, but must not win over the grown group.
-        if (begun
-                || format.getAsInt() < Timeline.FIRST_FORMAT
-                || present.voters().size() == 1) {
+        if (begun || present.voters().size() == 1) {
             attempt = Optional.empty();
             onServed();
             return;

@@ -11,9 +11,6 @@ import dev.carabiner.internal.base.binary.BinaryWriter;
  * @param first the number of its first generation: see {@link Generation#numberAt}
  */
 public record Timeline(Version parent, long first) {
-    /** The first format of the cluster whose seals begin timelines. */
-    public static final int FIRST_FORMAT = 6;
-
     /** Whether this timeline has skipped a number, so that such a generation is not its past. */
     public boolean skips(long generation) {
         return parent.generation() < generation && generation < first;

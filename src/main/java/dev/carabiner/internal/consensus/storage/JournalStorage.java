@@ -7,7 +7,6 @@ import dev.carabiner.internal.consensus.journal.JournalFile;
 import dev.carabiner.internal.consensus.journal.JournalListener;
 import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.state.Generation;
-import dev.carabiner.internal.consensus.state.Timeline;
 import dev.carabiner.internal.ports.Ticker;
 import dev.carabiner.internal.ports.Timers;
 import io.vertx.core.Future;
@@ -244,7 +243,7 @@ public final class JournalStorage extends Storage {
 
     @Override
     public void storeFormat(int written) {
-        if (written >= Timeline.FIRST_FORMAT && written > format()) {
+        if (written > format()) {
             format = OptionalInt.of(written);
             journal.append(out -> JournalRecords.format(out, written));
         }

@@ -8,7 +8,6 @@ import dev.carabiner.internal.consensus.state.Registers;
 import dev.carabiner.internal.consensus.state.VoterIds;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -17,23 +16,10 @@ import java.util.stream.Stream;
  *
  * <p>This is as safe as any other seal. Such a voter has never had a seat in the new generation, so
  * it has nothing there to forget, and it votes only after it has downloaded the registers.
- *
- * @param format returns the format that the cluster is known to write
  */
-public record AbsentVoters(VoterPlan plan, OtherMembers others, IntSupplier format) {
-    /** The first format of the cluster whose seals name absent voters. */
-    public static final int FIRST_FORMAT = 6;
-
-    /** Returns {@link #FIRST_FORMAT} if the registers name absent voters, and otherwise 0. */
-    public static int provenFormat(Registers registers) {
-        return GroupRegisters.absentVoters(registers).isEmpty() ? 0 : FIRST_FORMAT;
-    }
-
+public record AbsentVoters(VoterPlan plan, OtherMembers others) {
     /** Returns the seal that leads from the present generation to one with the chosen voters. */
     public Operation.Seal seal(Generation present, Registers registers, List<String> chosen, String preferredLeader) {
-        if (format.getAsInt() < FIRST_FORMAT) {
-            return new Operation.Seal(chosen, preferredLeader);
-        }
         boolean shrunk = chosen.size() < plan.seats();
         List<String> stored = GroupRegisters.absentVoters(registers);
         List<String> absent = Stream.concat(shrunk ? present.members() : Stream.empty(), stored.stream())
@@ -52,8 +38,7 @@ public record AbsentVoters(VoterPlan plan, OtherMembers others, IntSupplier form
 
     /** Whether one of the absent voters will not return, so that a seal should forget it. */
     public boolean isOutdated(Registers registers) {
-        return format.getAsInt() >= FIRST_FORMAT
-                && !GroupRegisters.absentVoters(registers).stream().allMatch(this::mayReturn);
+        return !GroupRegisters.absentVoters(registers).stream().allMatch(this::mayReturn);
     }
 
     /** False of a voter that is drained, must not vote, or has lost its directory. */

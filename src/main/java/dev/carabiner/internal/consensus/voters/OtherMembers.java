@@ -50,11 +50,6 @@ public final class OtherMembers {
         this.slowVoters = new SlowVoters(self, peers, sender);
     }
 
-    /** Whether all connected members are of a release that remembers {@link AbsentVoters}. */
-    public boolean knowAbsentVoters() {
-        return peers.format() >= AbsentVoters.FIRST_FORMAT;
-    }
-
     public SameNameCheck sameNames() {
         return sameNames;
     }

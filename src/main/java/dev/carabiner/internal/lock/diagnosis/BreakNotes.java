@@ -1,6 +1,5 @@
 package dev.carabiner.internal.lock.diagnosis;
 
-import dev.carabiner.internal.ports.SharedRing;
 import dev.carabiner.internal.protocol.Broken;
 import dev.carabiner.internal.values.LockName;
 import io.vertx.core.json.JsonArray;
@@ -15,14 +14,12 @@ import java.util.stream.Collectors;
  */
 public final class BreakNotes {
     private static final String TOPIC = "broken";
-    private static final int FIRST_FORMAT = 6;
 
-    private final SharedRing ring;
     private final Surveys surveys;
     private final LeaseHistory history;
 
-    BreakNotes(SharedRing ring, Surveys surveys, LeaseHistory history) {
-        this.ring = ring;
+    BreakNotes(Surveys surveys, LeaseHistory history) {
+
         this.surveys = surveys;
         this.history = history;
         surveys.register(TOPIC, this::onNote);
@@ -30,7 +27,7 @@ public final class BreakNotes {
 
     /** Tells all members who has broken these leases. Nothing is retried: the audit log has it too. */
     public void announce(Broken broken, BreakNote note) {
-        if (!broken.leases().isEmpty() && ring.view().format() >= FIRST_FORMAT) {
+        if (!broken.leases().isEmpty()) {
             List<Long> tokens =
                     broken.leases().stream().map(Broken.Lease::token).toList();
             surveys.tellAll(

@@ -36,7 +36,7 @@ public record Diagnosis(
                 surveys,
                 history,
                 new HistoryHandover(ports, ring, send, surveys, history),
-                new BreakNotes(ring, surveys, history),
+                new BreakNotes(surveys, history),
                 waits,
                 new Deadlocks(ports, surveys, waits, read));
     }

@@ -36,7 +36,6 @@ public final class HistoryHandover {
 
     private static final System.Logger LOG = System.getLogger(HistoryHandover.class.getName());
     private static final Duration RECEIPT_TIMEOUT = Duration.ofMillis(500);
-    private static final int FIRST_FORMAT = 6;
     private static final String COMPLETE = "handedOver";
 
     private final LockPorts ports;
@@ -83,7 +82,7 @@ public final class HistoryHandover {
      * @return whether a successor has confirmed all of it; completes within 2 s, and never fails
      */
     public Future<Boolean> run() {
-        if (!history.isRecording() || ring.view().format() < FIRST_FORMAT) {
+        if (!history.isRecording()) {
             return Future.succeededFuture(false);
         }
         history.stopRecording();

@@ -230,7 +230,7 @@ public sealed interface MemberMessage {
     }
 
     /**
-     * A piece of the history of a member that leaves. No lock depends on it. Needs format 6.
+     * A piece of the history of a member that leaves. No lock depends on it.
      *
      * @param number identifies this message at the sender
      */

@@ -8,7 +8,6 @@ import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.lock.service.LockMember;
 import dev.carabiner.internal.lock.service.LockTestCluster;
 import dev.carabiner.internal.operations.LockOperations;
-import dev.carabiner.internal.ports.RingView;
 import dev.carabiner.internal.protocol.BreakArgs;
 import dev.carabiner.internal.protocol.HistoryArgs;
 import dev.carabiner.internal.values.FencingToken;
@@ -106,15 +105,5 @@ final class BreakNotesTest {
         IntStream.range(0, 10).forEach(i -> breakAt("m2", hold("lease-" + i), "hung"));
 
         assertThat(reasons(ADMIN)).hasSize(10).containsOnly("hung");
-    }
-
-    @Test
-    void note_beforeTheSwitchToFormat6_isNotSent() {
-        RingView view = cluster.ringOf("m2").view();
-        cluster.ring("m2", new RingView(2, 5, view.members(), view.ring()));
-        breakAt("m2", hold("one"), "hung");
-
-        assertThat(cluster.sent).noneMatch(BreakNotesTest::isNote);
-        assertThat(reasons(ADMIN)).containsExactly("none");
     }
 }

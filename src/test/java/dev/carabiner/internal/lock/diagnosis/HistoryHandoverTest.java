@@ -11,7 +11,6 @@ import dev.carabiner.internal.lock.rules.LockLimits;
 import dev.carabiner.internal.lock.rules.LockStep;
 import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.lock.service.LockTestCluster;
-import dev.carabiner.internal.ports.RingView;
 import dev.carabiner.internal.protocol.HistoryArgs;
 import dev.carabiner.internal.values.FencingToken;
 import dev.carabiner.internal.values.LeaseId;
@@ -299,16 +298,6 @@ final class HistoryHandoverTest {
         gone(owner);
 
         assertThat(gaps(members.get(0), "a")).contains("left");
-    }
-
-    @Test
-    void handover_beforeTheSwitchToFormat6_sendsNothing() {
-        start(AMPLE);
-        RingView view = cluster.ringOf("m1").view();
-        cluster.ring("m1", new RingView(++version, 5, view.members(), view.ring()));
-
-        assertThat(cluster.member("m1").handOverHistory().result()).isFalse();
-        assertThat(pieces()).isEmpty();
     }
 
     @Test
