@@ -200,7 +200,7 @@ class DocumentsTest {
                         .toJson())
                 .isEqualTo(json("{'cluster':'carabiner-me','member':'node-1','consistency':'dev','members':3,"
                         + "'raft':{'mode':'auto','members':1,"
-                        + "'voters':['node-1'],'durable':['node-1'],'missing':['10.0.0.7:5901'],'slow':['node-1'],'required':3,'survives':0,'state':'whole: one','leader':'node-1',"
+                        + "'voters':['node-1'],'durable':['node-1'],'missing':['10.0.0.7:5901'],'slow':['node-1'],'starved':[],'required':3,'survives':0,'state':'whole: one','leader':'node-1',"
                         + "'group':'117/node-1','generation':4,'begun':'1970-01-01T00:00:00Z'},'version':'0.1.0',"
                         + "'started':'1970-01-01T00:00:00Z','format':3,'unusableFiles':[]}"));
     }
