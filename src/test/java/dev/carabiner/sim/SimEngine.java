@@ -18,8 +18,8 @@ public final class SimEngine {
     private final SimScheduler scheduler;
     private final SimNetwork network;
     private final Map<String, Observer> observers = new LinkedHashMap<>();
-private Duration news = Duration.ofMillis(500);
-private Duration detection = Duration.ofSeconds(5);
+    private Duration news = Duration.ofMillis(500);
+    private Duration detection = Duration.ofSeconds(5);
 
     private static final class Observer {
         final SimContext context;
@@ -33,10 +33,14 @@ private Duration detection = Duration.ofSeconds(5);
 
     public SimEngine(SimScheduler scheduler, SimNetwork network) {
         this.scheduler = scheduler;
-        this.network = network; }
+        this.network = network;
+    }
 
-/** Replaces the worst delays by those of production without stalls: a new dial, and a silence of 1.6 s. */
-public void detectAsUsual(Duration roundTrip) { news = roundTrip.multipliedBy(2); detection = Duration.ofMillis(1_600); }
+    /** Replaces the worst delays by those of production without stalls: a new dial, and a silence of 1.6 s. */
+    public void detectAsUsual(Duration roundTrip) {
+        news = roundTrip.multipliedBy(2);
+        detection = Duration.ofMillis(1_600);
+    }
 
     /**
      * Adds a new member to the cluster. Its own list is complete at once, because a joining member

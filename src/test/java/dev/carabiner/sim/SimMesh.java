@@ -32,7 +32,7 @@ public final class SimMesh {
     private final Map<String, Consumer<String>> listeners = new HashMap<>();
     private final Map<String, Map<String, End>> ends = new LinkedHashMap<>();
     private double closing;
-private double silentDeaths = 0.2;
+    private double silentDeaths = 0.2;
     private int queue = 1_000;
 
     /** What one member has of its connection to another. */
@@ -80,9 +80,11 @@ private double silentDeaths = 0.2;
     }
 
     /** Lets each death close its sockets, as {@code kill -9} does. */
-public void killOnlyProcesses() { silentDeaths = 0; }
+    public void killOnlyProcesses() {
+        silentDeaths = 0;
+    }
 
-/** Sends a frame: runs {@code arrival} at the receiver, unless it is lost. */
+    /** Sends a frame: runs {@code arrival} at the receiver, unless it is lost. */
     public void send(String from, String to, Runnable arrival) {
         if (from.equals(to)) {
             context(to).run(arrival);
@@ -306,9 +308,11 @@ public void killOnlyProcesses() { silentDeaths = 0; }
         return network.passes(end.self, end.peer) && network.passes(end.peer, end.self);
     }
 
-    private Duration delay(End end) { return network.delay(end.self, end.peer); }
+    private Duration delay(End end) {
+        return network.delay(end.self, end.peer);
+    }
 
-private Duration detection() {
+    private Duration detection() {
         return scheduler.between(LEAST_DETECTION, MOST_DETECTION);
     }
 

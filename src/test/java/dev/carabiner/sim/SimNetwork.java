@@ -17,7 +17,7 @@ public final class SimNetwork {
     private final Map<String, SimContext> nodes = new HashMap<>();
     private final Set<String> minority = new HashSet<>();
     private final Set<Link> cut = new HashSet<>();
-private final Map<Link, Duration> distances = new HashMap<>();
+    private final Map<Link, Duration> distances = new HashMap<>();
     private double lateness;
     private Duration late = Duration.ZERO;
     private Weather weather = Weather.FAIR;
@@ -46,12 +46,12 @@ private final Map<Link, Duration> distances = new HashMap<>();
     }
 
     /** Adds this round trip to the link between two hosts, for all their processes. */
-public void roundTrip(String host, String otherHost, Duration roundTrip) {
-distances.put(new Link(host, otherHost), roundTrip.dividedBy(2));
-distances.put(new Link(otherHost, host), roundTrip.dividedBy(2));
-}
+    public void roundTrip(String host, String otherHost, Duration roundTrip) {
+        distances.put(new Link(host, otherHost), roundTrip.dividedBy(2));
+        distances.put(new Link(otherHost, host), roundTrip.dividedBy(2));
+    }
 
-private record Link(String from, String to) {}
+    private record Link(String from, String to) {}
 
     /**
      * Makes this part of all messages late, by up to {@code most}, as after an outage or in a queue
@@ -118,10 +118,12 @@ private record Link(String from, String to) {}
     }
 
     Duration delay(String from, String to) {
-return distances.isEmpty() ? delay() : delay().plus(distances.getOrDefault(new Link(SimGroup.host(from), SimGroup.host(to)), Duration.ZERO));
-}
+        return distances.isEmpty()
+                ? delay()
+                : delay().plus(distances.getOrDefault(new Link(SimGroup.host(from), SimGroup.host(to)), Duration.ZERO));
+    }
 
-/** Sends a message: runs {@code arrival} at the receiver once, twice, or never. */
+    /** Sends a message: runs {@code arrival} at the receiver once, twice, or never. */
     void send(String from, String to, Runnable arrival) {
         SimContext receiver = nodes.get(to);
         boolean lost = scheduler.chance(weather.loss());

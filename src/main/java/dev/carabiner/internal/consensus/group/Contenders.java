@@ -79,7 +79,7 @@ public final class Contenders {
         this.startedNanos = ticker.nanoTime();
     }
 
-    /** @param format that the cluster is known to write */
+    /** Reports and probes, as far as the format of the cluster allows. */
     public void tick(Optional<Generation> generation, Optional<String> leader, int format) {
         others.slowVoters().tick(health.lag(), format, ticker.nanoTime());
         if (!others.slowVoters().isStarved(self)) {

@@ -23,7 +23,7 @@ public final class Succession {
         LATE
     }
 
-    /** @param reach how many members the voter reaches */
+    /** A voter that could lead. Its {@code reach} is how many members it is connected to. */
     public record Contender(String id, int reach, Health health, int priority, Duration toQuorum) {}
 
     /** Returns the ids, the best voter first. Equal ones keep their order. */
