@@ -106,8 +106,15 @@ const WRONG = {
   A3: () => {
     let token;
     return changing({
-      out: message =>
-        message.op === 'auth' ? { ...message, args: { token: (token ??= message.args.token) } } : message,
+      out: (message, { url }) => {
+        if (message.op === 'auth' && (token ??= message.args.token) !== message.args.token) {
+          for (let i = 0; i < 15; i++) {
+            const socket = new WebSocket(url, ['carabiner.v1']);
+            socket.onmessage = () => socket.send(JSON.stringify({ ...message, args: { token } }));
+          }
+        }
+        return message;
+      },
     });
   },
   L1: () => {

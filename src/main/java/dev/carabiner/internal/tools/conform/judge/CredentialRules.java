@@ -8,11 +8,13 @@ import dev.carabiner.internal.tools.conform.judge.Entry.Opened;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The rules for credentials that end (A2) or were refused (A3). */
 final class CredentialRules {
+    private static final int RETRY_LIMIT = 10;
+    private static final long RETRY_PERIOD_MILLIS = 1_000;
+
     private CredentialRules() {}
 
     /** A credential that the client sent, or that the member refused. */
@@ -39,15 +41,16 @@ final class CredentialRules {
                 .sorted(Comparator.comparingLong(Shown::at))
                 .toList();
         for (Shown refusal : refusals(transcript, auths, shown)) {
-            Optional<Shown> again = shown.stream()
-                    .filter(one -> one.at() > refusal.at() && one.credential().equals(refusal.credential()))
-                    .findFirst();
+            long again = shown.stream()
+                    .filter(one -> one.at() > refusal.at()
+                            && one.at() <= refusal.at() + RETRY_PERIOD_MILLIS
+                            && one.credential().equals(refusal.credential()))
+                    .count();
             findings.check(
                     Rule.A3,
-                    again.isEmpty(),
-                    () -> "the client sent a credential again "
-                            + (again.orElseThrow().at() - refusal.at())
-                            + " ms after a member had refused it (expected: another one, or none)");
+                    again <= RETRY_LIMIT,
+                    () -> "the client sent a credential " + again + " times in the " + seconds(RETRY_PERIOD_MILLIS)
+                            + " after a member had refused it (expected: at most " + RETRY_LIMIT + ")");
         }
     }
 

@@ -6,7 +6,7 @@ public enum Rule {
     C2("unknown events and fields are ignored"),
     A1("auth comes first"),
     A2("a credential is replaced before it expires"),
-    A3("a refused credential is not sent again"),
+    A3("a refused credential is sent again only with back-off"),
     L1("each acquire has a new lease id"),
     L2("a request with an unknown outcome is retried or canceled"),
     L3("a retry has the remaining wait"),

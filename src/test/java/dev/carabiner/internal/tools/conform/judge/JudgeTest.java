@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Has one wrong client for each rule, which breaks that rule and no other. */
 class JudgeTest {
@@ -129,16 +132,21 @@ class JudgeTest {
                 """ + BACK + RENEWED_THERE + RELEASED_LATER)).containsExactly(Rule.A2);
     }
 
-    @Test
-    void revokedCredentialSentAgain_breaksA3() {
-        assertThat(brokenIn(HELD + """
-                400 close 0 4401 member
-                450 open 1
-                451 ask 1 1 auth token=conform
-                452 error 1 1 unauthenticated
-                455 close 1 1000 client
-                460 report lost
-                """)).containsExactly(Rule.A3);
+    @ParameterizedTest
+    @ValueSource(ints = {1, 10, 11})
+    void revokedCredentialSentAgain_breaksA3_onlyWithoutBackOff(int times) {
+        String tries = IntStream.rangeClosed(1, times)
+                .mapToObj(socket -> """
+                %2$d open %1$d
+                %2$d ask %1$d 1 auth token=conform
+                %2$d error %1$d 1 unauthenticated
+                %2$d close %1$d 1000 client
+                """.formatted(socket, 400 + 5 * socket))
+                .collect(Collectors.joining());
+
+        assertThat(brokenIn(HELD + "400 close 0 4401 member\n" + tries + "460 report lost\n")
+                        .contains(Rule.A3))
+                .isEqualTo(times > 10);
     }
 
     @Test
