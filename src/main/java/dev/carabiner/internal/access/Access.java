@@ -70,7 +70,7 @@ public final class Access {
             // The locks of the partitions tell who hosts the entities.
             case ENTITY_HOSTS ->
                 List.of(new Need(Right.LOCK_READ, PartitionLocks.prefixOfEntities(EntityArgs.parseName(args))));
-            case WATCH_STOP -> List.of(); // Reveals nothing.
+            case WATCH_STOP, CLUSTER_HEALTH -> List.of(); // They reveal no more than any error does.
         };
     }
 

@@ -6,6 +6,7 @@ import dev.carabiner.internal.ports.RingView;
 import dev.carabiner.internal.ports.SharedRing;
 import dev.carabiner.internal.ports.Ticker;
 import dev.carabiner.internal.ports.Timers;
+import dev.carabiner.internal.protocol.LockFailures;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.List;
@@ -20,6 +21,9 @@ import java.util.function.Supplier;
 final class MemberHealth {
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
 
+    /** Long enough for a change of leader between two checks. */
+    private static final Duration CONTACT_TIMEOUT = Duration.ofSeconds(6);
+
     private final String ownId;
     private final Supplier<RaftStatus> raft;
     private final SharedRing ring;
@@ -29,6 +33,7 @@ final class MemberHealth {
     private ReadyRecord ready = ReadyRecord.NEW;
 
     private volatile List<String> reasonsNotReady = List.of();
+    private volatile long contactNanos;
 
     /** @param obstacles why this member cannot do its work; empty if it can */
     private record Finding(List<String> obstacles, boolean othersWork) {}
@@ -61,6 +66,18 @@ final class MemberHealth {
         return reasonsNotReady;
     }
 
+    /** Unlike readiness, this also fails when no other member would do better. */
+    Duration requireQuorumContact() {
+        Duration age = Duration.ofNanos(ticker.nanoTime() - contactNanos);
+        if (raft.get().isLost() || age.compareTo(CONTACT_TIMEOUT) > 0) {
+            throw LockFailures.unavailable("this member last reached a quorum " + age.toSeconds() + " s ago");
+        }
+        if (ring.view().lockRing().isEmpty()) {
+            throw LockFailures.unavailable("the ring has too few active members");
+        }
+        return age;
+    }
+
     private Future<Finding> find() {
         RaftStatus status = raft.get();
         if (status.isLost()) {
@@ -70,6 +87,7 @@ final class MemberHealth {
     }
 
     private Finding findIn(RingView view) {
+        contactNanos = ticker.nanoTime();
         return new Finding(obstacles(view, ownId), true);
     }
 

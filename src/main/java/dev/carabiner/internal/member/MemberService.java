@@ -6,6 +6,7 @@ import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.access.Caller;
 import dev.carabiner.internal.access.Subject;
 import dev.carabiner.internal.base.binary.Format;
+import dev.carabiner.internal.base.trace.RequestId;
 import dev.carabiner.internal.consensus.host.VertxRegisters;
 import dev.carabiner.internal.entities.EntityObserver;
 import dev.carabiner.internal.hazelcast.ClusterMember;
@@ -82,7 +83,8 @@ public final class MemberService {
         this.options = cluster.options();
         this.settings = new MemberSettings(options);
         this.progress = new JoinProgress(vertx, cluster);
-        this.voters = new VoterOperations(cluster, this::view, startedMillis / 1000);
+        this.voters = new VoterOperations(
+                cluster, this::view, () -> joined.orElseThrow().health(), startedMillis / 1000);
         this.operations = new JoiningOperations(this::progress, voters);
         Contexts.onClose(vertx, closing -> {
             beginToStop();
@@ -145,7 +147,13 @@ public final class MemberService {
      * @param calls is notified of each call
      */
     public LinkedLocks locks(CoordinatorLink.Observer calls) {
-        link = Optional.of(link(settings.bounds(), Optional.of(calls)));
+        link = Optional.of(link(settings.bounds(), Optional.of(new CoordinatorLink.Observer() {
+            @Override
+            public <T> Future<T> observe(RequestId request, String op, Supplier<Future<T>> work) {
+                return calls.observe(request, op, work)
+                        .recover(failure -> Future.failedFuture(voters.explain(failure)));
+            }
+        })));
         LinkedLocks locks = new LinkedLocks(holderContext(), link.get(), name());
         Contexts.onClose(vertx, closing -> {
             locks.onVertxClosing();

@@ -12,6 +12,7 @@ import dev.carabiner.internal.protocol.ClusterDocument;
 import dev.carabiner.internal.vertx.CallerPromise;
 import dev.carabiner.internal.vertx.UnusableFiles;
 import io.vertx.core.Future;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,12 +27,19 @@ import java.util.stream.Stream;
  * joined the ring.
  *
  * @param ring returns the view of this member; empty before it has joined
+ * @param health called only after it has joined
  */
-record VoterOperations(ClusterMember cluster, Supplier<Optional<RingView>> ring, long startedSeconds)
+record VoterOperations(
+        ClusterMember cluster, Supplier<Optional<RingView>> ring, Supplier<MemberHealth> health, long startedSeconds)
         implements ClusterOperations {
     @Override
     public boolean isQuorumLost() {
         return cluster.raftStatus().isLost();
+    }
+
+    @Override
+    public Duration requireQuorumContact() {
+        return health.get().requireQuorumContact();
     }
 
     @Override

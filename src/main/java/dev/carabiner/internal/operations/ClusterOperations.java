@@ -1,13 +1,30 @@
 package dev.carabiner.internal.operations;
 
+import dev.carabiner.ErrorCode;
+import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.protocol.BeginAnewArgs;
 import dev.carabiner.internal.protocol.ClusterDocument;
 import io.vertx.core.Future;
+import java.time.Duration;
 
 /** The operations on the group of voters. They work without a quorum. */
 public interface ClusterOperations {
     /** Whether the quorum is lost, so that no register can be read or written. */
     boolean isQuorumLost();
+
+    /** Names a lost quorum first in an {@code unavailable}, whose own message is then only a symptom. */
+    default Throwable explain(Throwable cause) {
+        return cause instanceof OperationFailure failure && failure.code() == ErrorCode.UNAVAILABLE && isQuorumLost()
+                ? new OperationFailure(failure.code(), "no quorum: " + failure.getMessage(), failure.details())
+                : cause;
+    }
+
+    /**
+     * Returns the time since this member's last contact with a quorum.
+     *
+     * @throws OperationFailure {@code unavailable} if this member cannot serve locks
+     */
+    Duration requireQuorumContact();
 
     /** Carries out {@code cluster.get}. */
     Future<ClusterDocument> get();

@@ -65,7 +65,7 @@ public final class JoiningOperations implements Operations {
         private Future<JsonObject> callBeforeJoin(String label, JsonObject args) {
             boolean recovers = label.equals(Op.CLUSTER_GET.label()) || label.equals(Op.CLUSTER_BEGIN_ANEW.label());
             if (!recovers || !cluster.isQuorumLost()) {
-                return Future.failedFuture(notJoined());
+                return Future.failedFuture(cluster.explain(notJoined()));
             }
             Op op = Op.parse(label);
             // Inside compose, a refusal that is thrown fails the future.

@@ -176,7 +176,7 @@ public final class MemberOperations implements Operations {
             outcome = Future.failedFuture(refused);
         }
         outcome.onComplete((result, failure) -> {
-            response.complete(result, failure == null ? null : asFailure(request, op, failure));
+            response.complete(result, failure == null ? null : asFailure(request, op, cluster.explain(failure)));
             session.endRequest();
         });
     }
@@ -265,6 +265,11 @@ public final class MemberOperations implements Operations {
             case RING_DIFF -> ringDiff(DiffArgs.parse(args));
             case MEMBERS_LIST -> withoutArgs(args, this::membersList);
             case CLUSTER_GET -> withoutArgs(args, this::clusterGet);
+            case CLUSTER_HEALTH ->
+                withoutArgs(
+                        args,
+                        () -> Future.succeededFuture(JsonObject.of(
+                                "contact", cluster.requireQuorumContact().toMillis())));
             case CLUSTER_BEGIN_ANEW ->
                 cluster.beginAnew(BeginAnewArgs.parse(args)).map(group -> JsonObject.of("group", group));
             case WATCH_START -> session.watch().start(WatchArgs.parse(args), reader);

@@ -28,6 +28,7 @@ public enum Op {
     MEMBERS_LIST("members.list"),
     MEMBERS_DRAIN("members.drain"),
     CLUSTER_GET("cluster.get"),
+    CLUSTER_HEALTH("cluster.health"),
     CLUSTER_BEGIN_ANEW("cluster.beginAnew"),
     WATCH_START("watch.start"),
     WATCH_STOP("watch.stop"),

@@ -26,7 +26,8 @@ public record WelcomeDocument(
             AcquireArgs.HOLDING,
             OWNER,
             Op.ENTITY_REQUEST.label(),
-            Op.ENTITY_HOSTS.label());
+            Op.ENTITY_HOSTS.label(),
+            Op.CLUSTER_HEALTH.label());
 
     public WelcomeDocument {
         voters = List.copyOf(voters);

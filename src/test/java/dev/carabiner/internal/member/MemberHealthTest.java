@@ -1,6 +1,7 @@
 package dev.carabiner.internal.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.carabiner.internal.ports.ManualRing;
 import dev.carabiner.internal.ports.ManualTime;
@@ -68,6 +69,22 @@ final class MemberHealthTest {
             changeRingTo("m1");
             time.pass(Duration.ofSeconds(4));
         }
+    }
+
+    @Test
+    void quorumContact_withoutAQuorumOrARecentCheck_isRefused() {
+        joinRingOf("m1");
+        time.pass(Duration.ofSeconds(21));
+        assertThat(health.requireQuorumContact()).isLessThanOrEqualTo(Duration.ofSeconds(2));
+
+        state = State.LOST;
+        assertThatThrownBy(health::requireQuorumContact).hasMessageContaining("quorum");
+        time.pass(Duration.ofSeconds(10));
+        state = State.WHOLE;
+        assertThatThrownBy(health::requireQuorumContact).hasMessageContaining("quorum");
+
+        time.pass(Duration.ofSeconds(2));
+        assertThat(health.requireQuorumContact()).isLessThanOrEqualTo(Duration.ofSeconds(2));
     }
 
     @Test

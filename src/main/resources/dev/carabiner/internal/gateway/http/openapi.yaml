@@ -1046,6 +1046,35 @@ paths:
         '500': {$ref: '#/components/responses/Internal'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /v1/cluster/health:
+    get:
+      operationId: cluster.health
+      tags: [members]
+      summary: Checks whether this member can serve locks
+      description: |
+        Fails with `unavailable` if the quorum is lost, or this member has not reached one for 6 s. Takes no lock, and needs no scope.
+      security: [{}, {token: []}]
+      responses:
+        '200':
+          description: It can.
+          content:
+            application/json:
+              schema:
+                type: object
+                additionalProperties: true
+                required: [contact]
+                properties:
+                  contact: {type: integer, format: int64, description: Milliseconds since the last contact with a quorum.}
+              examples:
+                healthy: {value: {contact: 740}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /v1/cluster/begin-anew:
     post:
       operationId: cluster.beginAnew

@@ -97,7 +97,7 @@ class ContractTest {
                         case RING_DIFF -> DiffArgs.parse(args);
                         case CLUSTER_BEGIN_ANEW -> BeginAnewArgs.parse(args);
                         case MEMBERS_DRAIN -> DrainArgs.parse(args);
-                        case RING_GET, MEMBERS_LIST, CLUSTER_GET, WATCH_START, WATCH_STOP ->
+                        case RING_GET, MEMBERS_LIST, CLUSTER_GET, CLUSTER_HEALTH, WATCH_START, WATCH_STOP ->
                             throw new AssertionError(op + " has no arguments there");
                     };
         };

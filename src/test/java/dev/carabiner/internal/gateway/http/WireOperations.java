@@ -159,6 +159,7 @@ public final class WireOperations implements Operations {
             case CLUSTER_BEGIN_ANEW -> JsonObject.of("group", "117667706470400000/5d0c7c5e@10.0.0.3:5901");
             case MEMBERS_DRAIN ->
                 new JsonObject().put("name", args.getString("name")).put("drained", true);
+            case CLUSTER_HEALTH -> JsonObject.of("contact", 740);
             case CLUSTER_GET ->
                 new ClusterDocument(
                                 "shop",

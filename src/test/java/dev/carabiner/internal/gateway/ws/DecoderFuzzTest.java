@@ -229,7 +229,7 @@ class DecoderFuzzTest {
                     case CLUSTER_BEGIN_ANEW -> BeginAnewArgs.parse(args);
                     case MEMBERS_DRAIN -> DrainArgs.parse(args);
                     case WATCH_START, WATCH_STOP -> WatchArgs.parse(args);
-                    case RING_GET, MEMBERS_LIST, CLUSTER_GET -> NoArgs.parse(args);
+                    case RING_GET, MEMBERS_LIST, CLUSTER_GET, CLUSTER_HEALTH -> NoArgs.parse(args);
                 };
         assertThat(read).isNotNull();
         return true;
