@@ -7,8 +7,13 @@ import { Backoff } from './base.js';
  * @param {string | URL} url
  */
 function socketUrl(url) {
-  const base = new URL(url, globalThis.location?.href);
-  if (!['http:', 'https:', 'ws:', 'wss:'].includes(base.protocol)) {
+  let base;
+  try {
+    base = new URL(url, globalThis.location?.href);
+  } catch {
+    base = null;
+  }
+  if (!base || !['http:', 'https:', 'ws:', 'wss:'].includes(base.protocol)) {
     throw new TypeError(`url: ${url} (expected: a URL with http, https, ws or wss)`);
   }
   base.protocol = base.protocol.replace('http', 'ws');
@@ -35,7 +40,10 @@ export class Addresses {
    * @param {boolean} discovers whether to use the members that a member names
    */
   constructor(urls, discovers) {
-    this.#own = [...new Set(urls.map(socketUrl))];
+    if (urls.length === 0) {
+      throw new TypeError('urls: none (expected: at least one)');
+    }
+    this.#own = [...new Set(urls.flatMap(url => String(url).split(/,(?=\s*\w+:\/\/)/)).map(socketUrl))];
     this.#at = Math.floor(Math.random() * this.#own.length);
     this.#discovers = discovers;
   }
@@ -46,6 +54,10 @@ export class Addresses {
 
   get isLearned() {
     return !this.#own.includes(this.current);
+  }
+
+  get count() {
+    return this.#all.length;
   }
 
   get hasOthers() {

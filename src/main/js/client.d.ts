@@ -264,7 +264,7 @@ export interface Election {
   observe(listener: (leader: Leader | null) => void): () => void;
 }
 
-/** `unauthenticated` while the function `credential` looks for one. */
+/** `unauthenticated` while members refuse the credential, or the function `credential` looks for one. */
 export type State = 'connecting' | 'unauthenticated' | 'connected' | 'closed';
 
 export interface Welcome {

@@ -13,6 +13,7 @@
  * documentation. Marks such as [H1] name the rule that a line is there for.
  */
 
+import { Addresses } from './addresses.js';
 import { Alarms, Clock, defaultHolder, DISPOSE, newLeaseId, tell, unavailable } from './base.js';
 import { Ending } from './lease.js';
 import { Link, MOVED } from './link.js';
@@ -20,6 +21,7 @@ import { Locks, optionsOf } from './locks.js';
 import { leavePage } from './page.js';
 import { RenewalSchedule } from './renewals.js';
 import { RetryQueue } from './retries.js';
+import { warnOfIgnored } from './trouble.js';
 import { Election, ELECTIONS, Watches } from './watch.js';
 
 export { CarabinerError } from './base.js';
@@ -41,6 +43,7 @@ export class Client {
   #closing = null;
 
   constructor(urls, options) {
+    const addresses = new Addresses(urls, options.discover ?? true); // May throw, so before any timer is set.
     const clock = new Clock();
     this.#alarms = new Alarms(clock);
     this.#context = {
@@ -80,7 +83,7 @@ export class Client {
       get: () => this.call('ring.get'),
       owner: (key, replicas = 1) => this.call('ring.owner', { key, replicas }),
     };
-    this.#link = new Link(urls, options, clock, this.#alarms, {
+    this.#link = new Link(addresses, options, clock, this.#alarms, {
       identified: ({ subject, scopes, expires }) => (this.identity = { subject, scopes, expires }),
       up: welcome => this.#up(welcome),
       down: () => this.#context.acquisitions.forEach(acquisition => acquisition.watchOutage()),
@@ -123,7 +126,9 @@ export class Client {
    * @param {{wait?: number}} [options]
    * @returns {Promise<any>}
    */
-  async request(entity, key, message, { wait } = {}) {
+  async request(entity, key, message, options = {}) {
+    warnOfIgnored('request', options, ['wait']);
+    const { wait } = options;
     const { reply } = await this.#link.call('entity.request', { entity, key, message, wait });
     return reply;
   }
@@ -258,5 +263,6 @@ export function connect(urls = '.', options = {}) {
   if (!(options.WebSocket ?? globalThis.WebSocket)) {
     throw new TypeError('WebSocket: this runtime has none (expected: the option WebSocket, or Node 22)');
   }
+  warnOfIgnored('connect', options, ['credential', 'holder', 'onClose', 'discover', 'WebSocket']);
   return new Client(Array.isArray(urls) ? urls : [urls], options);
 }

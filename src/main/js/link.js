@@ -1,7 +1,7 @@
 /** The connection to the members, over one WebSocket after another. */
 
-import { Addresses } from './addresses.js';
 import { badRequest, CarabinerError, unavailable } from './base.js';
+import { CredentialRefusals } from './refusals.js';
 import { SendWindow, UNREAD_LIMIT } from './window.js';
 
 const SUBPROTOCOL = 'carabiner.v1';
@@ -39,7 +39,7 @@ const DEFAULT_WAITS = { __proto__: null, 'lock.acquire': 0, 'entity.request': 30
 const REPEATABLE = new Set(['lock.acquire', 'lock.renew', 'lock.release', 'lock.downgrade', 'lock.cancel', 'lock.get',
   'lock.list', 'lock.names', 'lock.history', 'lock.deadlocks',
   'lock.check', 'entity.hosts', 'ring.get', 'ring.owner', 'ring.diff', 'members.list', 'cluster.get', 'watch.start',
-  'watch.stop']);
+  'watch.stop', 'cluster.health']);
 
 /** Operations that go first and get as much room again, so that waits never keep a lease from being renewed or ended. */
 const UPKEEP = new Set(['lock.renew', 'lock.renewAll', 'lock.release', 'lock.downgrade', 'lock.cancel']);
@@ -75,6 +75,10 @@ export class Link {
   /** Why a member has refused the last credential, and which one that was. */
   #refused = null;
   #refusedCredential = null;
+  #isSocketRefused = false;
+  #credentialRefusals = new CredentialRefusals();
+  /** @type {string | null} The URL of the last member that has welcomed the client. */
+  #lastUrl = null;
   #cancelTimeout = () => {};
   #cancelAuth = () => {};
   #cancelPause = () => {};
@@ -82,12 +86,12 @@ export class Link {
   #state = 'connecting';
 
   /** @param user what to tell: identified(answer), up(welcome), down(), event(name, data), state(state, error) */
-  constructor(urls, options, clock, alarms, user) {
+  constructor(addresses, options, clock, alarms, user) {
     this.#options = options;
     this.#clock = clock;
     this.#alarms = alarms;
     this.#user = user;
-    this.#addresses = new Addresses(urls, options.discover ?? true);
+    this.#addresses = addresses;
     this.#connect();
     this.#watch();
   }
@@ -214,6 +218,7 @@ export class Link {
       return;
     }
     this.#socket = socket;
+    this.#isSocketRefused = false;
     socket.onmessage = ({ data }) => this.#hear(socket, data);
     socket.onclose = ({ code, reason }) => this.#closed(socket, code, reason);
     // Node 22 fires no close after a failed connect. Where one follows, it comes first, and its code counts.
@@ -321,15 +326,19 @@ export class Link {
         return;
       }
       this.#asking = false;
-      if (this.#credential !== null && this.#credential === this.#refusedCredential) {
-        this.#credential = null; // Perhaps it comes from a cache, and there is a new one soon.
-        this.#comeBack('a member has already refused this credential');
-        return;
+      if (this.#credential !== this.#refusedCredential) {
+        this.#credentialRefusals.forget();
+        this.#enter('connecting');
       }
-      this.#enter('connecting');
     }
-    if (this.#credential === null || this.#credential === this.#refusedCredential) {
-      this.#finish(this.#refused ?? new CarabinerError('unauthenticated', 'the members require a credential'));
+    if (this.#credential === null) {
+      const failure = this.#refused ?? new CarabinerError('unauthenticated', 'the members require a credential');
+      if (typeof credential === 'function' || this.#lastUrl === null) {
+        this.#finish(failure);
+      } else {
+        this.#refuse(failure);
+        this.#leave(failure.message);
+      }
     } else if (socket === this.#socket && socket.readyState === 1) {
       this.#sendCredential(socket);
     } else if (this.#socket === null) {
@@ -355,13 +364,15 @@ export class Link {
     const resolve = answer => {
       this.#refused = null;
       this.#refusedCredential = null;
+      this.#isSocketRefused = false;
+      this.#credentialRefusals.forget();
       this.#user.identified(answer);
       this.#renewCredential(socket, answer.expires);
     };
     const reject = failure => this.#refuse(failure);
     const now = this.#clock.now();
     this.#calls.set(id, { op: 'auth', args: {}, wait: 0, resolve, reject, at: now, sentAt: now });
-    socket.send(JSON.stringify({ id, op: 'auth', args: { token: this.#credential } }));
+    socket.send(JSON.stringify({ id, op: 'auth', args: { token: String(this.#credential).trim() } }));
   }
 
   /** Sends another credential in time, if this one expires and the application has others [A2]. */
@@ -390,6 +401,7 @@ export class Link {
   #refuse(failure) {
     if (failure.code === 'unauthenticated' || failure.code === 'forbidden') {
       this.#refused = failure;
+      this.#isSocketRefused = true;
       this.#refusedCredential = this.#credential ?? this.#refusedCredential;
       this.#credential = null;
     }
@@ -398,6 +410,8 @@ export class Link {
   #welcomed(welcome) {
     this.#cancelTimeout();
     this.#up = true;
+    this.#lastUrl = this.#addresses.current;
+    this.#credentialRefusals.forget();
     this.#downAt = null;
     this.#window = new SendWindow(id => this.#send(id), () => this.#sendPing());
     this.#openedAt = this.#clock.now();
@@ -466,8 +480,30 @@ export class Link {
     if (this.#asking) {
       return; // #authenticate connects, once there is a credential.
     }
-    this.#enter('connecting', why);
-    this.#cancelPause = this.#alarms.after(this.#addresses.moveOn(code === 1001, !wasUp), () => this.#connect());
+    this.#countFailedTry(why);
+    if (!this.#ended) {
+      const isUnreachable = !wasUp && !this.#isSocketRefused;
+      this.#cancelPause = this.#alarms.after(this.#addresses.moveOn(code === 1001, isUnreachable), () => this.#connect());
+    }
+  }
+
+  /** @param {CarabinerError} why the socket has ended */
+  #countFailedTry(why) {
+    const refusals = this.#credentialRefusals;
+    const round = this.#addresses.count;
+    const isFixed = typeof this.#options.credential !== 'function'; // A function may yet find another one.
+    if (refusals.givesUpAfter(this.#isSocketRefused, round, this.#clock.now()) && isFixed) {
+      this.#finish(this.#refused);
+    } else if (refusals.tries === 0) {
+      this.#enter('connecting', why);
+    } else {
+      if (isFixed && this.#lastUrl === null && refusals.tries >= round) {
+        // These calls await the first connection, and the credential is probably a mistake.
+        this.#calls.forEach(call => failUnanswered(call, this.#refused));
+        this.#calls.clear();
+      }
+      this.#enter('unauthenticated', this.#refused);
+    }
   }
 
   /** One request was too long for the member, probably the longest. It would end the next socket too. */
@@ -551,6 +587,15 @@ export class Link {
         this.#window.sendNow(id);
       }
     }
+  }
+
+  /** @returns {import('./page.js').Stranded | null} the releases and cancels that have no open socket */
+  get strandedEndings() {
+    if (this.#lastUrl === null || (this.#up && this.#socket.readyState === 1)) {
+      return null;
+    }
+    const calls = ['lock.release', 'lock.cancel'].flatMap(op => [...this.#calls.values()].filter(call => call.op === op));
+    return { url: this.#lastUrl, credential: this.#credential, calls };
   }
 
   /** @param {number} code the close code of the socket */

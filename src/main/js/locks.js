@@ -3,6 +3,7 @@
 import { badRequest, CarabinerError, unavailable, wrongType } from './base.js';
 import { Acquisition, lostUnderWork, refusalOfHold, releaseBriefly } from './lease.js';
 import { Partitions } from './partitions.js';
+import { warnOfIgnored } from './trouble.js';
 
 /** How many locks a caller may acquire together, and how many bytes of UTF-8 a name may have. */
 const SET_LIMIT = 100;
@@ -122,6 +123,9 @@ export function optionsOf(options) {
   // Not instanceof: the signal may come from another frame.
   if ((signal ?? null) !== null && typeof signal.throwIfAborted !== 'function') {
     throw wrongType('signal', signal, 'an AbortSignal');
+  }
+  if (given.ifAvailable && given.wait > 0) {
+    warnOfIgnored('ifAvailable', given, OPTIONS.filter(key => key !== 'wait'));
   }
   // A null would take the place of this client's default, and the member would then apply its own.
   ['onClose', 'holder'].filter(key => given[key] === null).forEach(key => delete given[key]);
@@ -291,7 +295,11 @@ export class Locks {
 
   /** A lock that as many clients can hold at once as it has permits. */
   semaphore(name, limit) {
-    const settings = options => ({ permits: 1, ...optionsOf(options), mode: 'permit', limit });
+    const settings = options => {
+      const given = optionsOf(options);
+      warnOfIgnored('a semaphore', given, OPTIONS.filter(key => key !== 'mode' && key !== 'limit'));
+      return { permits: 1, ...given, mode: 'permit', limit };
+    };
     return {
       request: async (options, callback) => typeof options === 'function'
         ? this.request(name, settings({}), options)

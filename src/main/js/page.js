@@ -2,6 +2,10 @@
 
 /** How long a page may still run after `pagehide`. If it runs any later, the browser has shown it again. */
 const FREEZE_TIMEOUT = 1_000;
+/** Browsers limit the number of such requests, and their bodies to 64 KiB together. This leaves most to the page. */
+const KEEPALIVE_LIMIT = 200;
+
+/** @typedef {{url: string, credential: string | null, calls: {op: string, args: {lock: string}}[]}} Stranded */
 
 /**
  * @typedef {object} PageContext what the parts of a client share
@@ -27,4 +31,22 @@ export function leavePage(context) {
   ending.forEach(lease => lease.release().catch(() => {}));
   context.acquisitions.forEach(acquisition => acquisition.restart());
   context.link.flushEndings();
+  const stranded = context.link.strandedEndings;
+  if (stranded) {
+    sendOverHttp(stranded);
+  }
+}
+
+/**
+ * Firefox closes the sockets of a page before `pagehide`, but a request with `keepalive` outlasts the page.
+ *
+ * @param {Stranded} stranded
+ */
+function sendOverHttp({ url, credential, calls }) {
+  const locks = url.replace(/^ws/, 'http').replace(/ws$/, 'locks');
+  const headers = { 'Content-Type': 'application/json', ...(credential && { Authorization: `Bearer ${credential}` }) };
+  for (const { op, args: { lock, ...body } } of calls.slice(0, KEEPALIVE_LIMIT)) {
+    const target = `${locks}/${encodeURIComponent(lock)}/${op.replace('lock.', '')}`;
+    fetch(target, { method: 'POST', headers, body: JSON.stringify(body), keepalive: true }).catch(() => {});
+  }
 }

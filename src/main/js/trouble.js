@@ -67,3 +67,25 @@ export class TroubleLog {
     });
   }
 }
+
+/** @type {Set<string>} */
+const warnedOptions = new Set();
+const WARNED_LIMIT = 100;
+
+/**
+ * Warns once of each option that a call ignores. To refuse it would break programs that run today.
+ *
+ * @param {string} call
+ * @param {object | null | undefined} options
+ * @param {string[]} known
+ */
+export function warnOfIgnored(call, options, known) {
+  const given = typeof options === 'string' ? ['(a string)'] : Object.keys(options ?? {});
+  for (const key of given.filter(each => !known.includes(each))) {
+    const warning = `${call} ignores the option ${key} (expected: ${known.join(', ')})`;
+    if (!warnedOptions.has(warning) && warnedOptions.size < WARNED_LIMIT) {
+      warnedOptions.add(warning);
+      console.warn('%s', warning);
+    }
+  }
+}

@@ -298,13 +298,15 @@ test('a credential is asked for when a member wants one, and again with the reas
 
 test('a credential function may return the refused credential once more, as from a cache', async () => {
   admitFor(60_000);
-  const cached = ['old', 'old', 'old', 'new'];
+  const cached = ['old', 'old', 'new'];
   await connected({ credential: () => cached.shift() });
+  members.socket.end(4401);
+  await time.pass(5_000);
   members.socket.end(4401);
   await time.pass(5_000);
 
   assert.equal(client.state, 'connected');
-  assert.deepEqual(members.asked('auth').map(({ args }) => args.token), ['old', 'new']);
+  assert.deepEqual(members.asked('auth').map(({ args }) => args.token), ['old', 'old', 'new']);
 });
 
 test('a client whose member ends while its user looks for a credential is connecting afterwards', async () => {
@@ -319,21 +321,6 @@ test('a client whose member ends while its user looks for a credential is connec
   await time.pass(3_000);
 
   assert.equal(client.state, 'connecting');
-});
-
-test('a fixed credential that is refused ends the client', async () => {
-  members.authenticated = false;
-  members.on.auth = (args, socket) => {
-    queueMicrotask(() => socket.end(4401));
-    throw 'unauthenticated';
-  };
-  await connected({ credential: 'wrong' });
-  const call = watched(client.call('ring.get'));
-  await time.pass(2_000);
-
-  assert.equal(client.state, 'closed');
-  assert.equal(call.failure.code, 'unauthenticated');
-  assert.equal(members.asked('auth').length, 1);
 });
 
 test('a credential is replaced before it expires', async () => {
@@ -534,7 +521,7 @@ test('close leaves no timer behind, which would keep a process alive', async () 
 test('a client that ends without a credential does not let a member release its leases early', async () => {
   await connected({ credential: 'expired' }, ['http://a:8080', 'http://b:8080']);
   const [first] = members.sockets;
-  const lease = await client.locks.acquire('a');
+  const lease = await client.locks.acquire('a', { ttl: 600_000 });
   members.authenticated = false;
   members.on.ping = () => undefined;
   members.on['lock.renew'] = () => undefined;
@@ -542,7 +529,7 @@ test('a client that ends without a credential does not let a member release its 
     queueMicrotask(() => socket.end(4401));
     throw 'unauthenticated';
   };
-  await time.pass(6_000);
+  await time.pass(80_000);
 
   assert.equal(client.state, 'closed');
   assert.equal(lease.held(), true);

@@ -166,3 +166,16 @@ test('close sends every release, even if the member is too slow to confirm one',
 
   assert.deepEqual(asked('lock.release'), numbered('a', 500));
 });
+
+test('a page whose socket is gone releases over HTTP, after the signals have aborted', async context => {
+  const leave = await opened(context);
+  const leases = await Promise.all(numbered('a/', 201).map(name => client.locks.acquire(name)));
+  const sent = [];
+  context.mock.method(globalThis, 'fetch', async (url, { keepalive }) =>
+    sent.push([url, keepalive, leases.every(lease => lease.signal.aborted)]));
+  members.socket.end(1001);
+  leave();
+
+  assert.deepEqual(sent[0], ['http://a:8080/v1/locks/a%2F0/release', true, true]);
+  assert.equal(sent.length, 200);
+});

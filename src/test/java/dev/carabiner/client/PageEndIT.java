@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.ThreeMembers;
 import dev.carabiner.cluster.TestCluster;
+import dev.carabiner.internal.cli.InitCluster;
 import dev.carabiner.internal.gateway.Await;
 import dev.carabiner.internal.gateway.RawPeer;
 import dev.carabiner.internal.gateway.http.Browser;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
@@ -16,6 +18,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -27,7 +30,7 @@ final class PageEndIT {
     /** Takes a number of plain locks, and two that outlast the page. For one lock, it waits a second time. */
     private static final String TAKE = """
             await (async () => {
-              const { locks } = (await import('%1$s/client.js')).connect('%1$s');
+              const { locks } = (await import('%1$s/client.js')).connect('%1$s', { credential: window.token });
               const take = (name, options) => locks.acquire('%2$s' + name, { ttl: 600_000, ...options });
               window.leases = await Promise.all(Array.from({ length: %3$d - 1 }, (_, number) => take(number)));
               leases.push(await take('last'));
@@ -66,6 +69,34 @@ final class PageEndIT {
             awaitOnlyKept(member, "closed.");
         } finally {
             browser.end();
+        }
+    }
+
+    @Test
+    @Tag("alone")
+    void page_inFirefoxWithTlsAndAToken_keepsOnlyTheLocksThatAskedForIt(
+            Vertx vertx, @TempDir Path profile, @TempDir Path folder) throws Exception {
+        String origin = serveEmptyPages(vertx);
+        try (Firefox firefox = new Firefox(vertx, profile);
+                InitCluster cluster = new InitCluster(folder, Map.of("CARABINER_HTTP_ORIGINS", origin))) {
+            cluster.start(0, 1, 2);
+            CarabinerClient reader = TestCluster.await(CarabinerClient.connect(vertx, cluster.options()));
+            firefox.open(origin + "/first");
+            for (String end : List.of("left/", "reloaded/", "closed/")) {
+                firefox.run("window.token = '" + cluster.token() + "';"
+                        + TAKE.formatted(cluster.url(0), end, end.equals("left/") ? 199 : 5));
+                switch (end) {
+                    case "left/" -> firefox.open(origin + "/second");
+                    case "reloaded/" -> firefox.reload();
+                    default -> firefox.closeTab();
+                }
+                Supplier<JsonArray> held =
+                        () -> TestCluster.await(reader.call("lock.list", JsonObject.of("prefix", end, "count", 3)))
+                                .getJsonArray("locks");
+                TestCluster.awaitUntil(
+                        "the releases of " + end, () -> held.get().size() <= 2);
+                assertThat(held.get().encode()).contains(end + "hold", end + "keep");
+            }
         }
     }
 

@@ -1,0 +1,96 @@
+/** What a client makes of refused credentials, and of the addresses and options that it is given. */
+
+import assert from 'node:assert/strict';
+import { afterEach, beforeEach, test } from 'node:test';
+import { connect } from '../../main/js/client.js';
+import { Members, time, watched } from './member.js';
+
+let members;
+let client;
+let refusing;
+
+beforeEach(() => {
+  refusing = [];
+  members = new Members();
+  members.authenticated = false;
+  members.on.auth = ({ token }, socket) => {
+    if (token !== 'secret' || refusing.includes(new URL(socket.url).hostname)) {
+      queueMicrotask(() => socket.end(4401));
+      throw 'unauthenticated';
+    }
+    queueMicrotask(() => socket.say({ event: 'welcome', data: members.welcome }));
+    return { subject: 'me', scopes: [] };
+  };
+});
+
+afterEach(() => Promise.all([client.close(), time.pass(15_000)]));
+
+function start(options) {
+  client = connect('http://shop_a:8080, http://b:8080', { WebSocket: members.WebSocket, credential: 'secret\n', ...options });
+  return time.pass(10);
+}
+
+for (const credential of ['secret', () => 'secret']) {
+  test(`one member that refuses a ${typeof credential} costs no lease`, async () => {
+    await start({ credential });
+    const lease = await client.locks.acquire('a');
+    refusing = [client.url.includes('shop_a') ? 'b' : 'shop_a'];
+    members.socket.end(1001);
+    await time.pass(90_000);
+
+    assert.equal(members.asked('auth').length, 3);
+    assert.equal(client.state, 'connected');
+    assert.ok(lease.held());
+  });
+}
+
+test('a client that all members refuse says so, backs off, and ends after a minute', async () => {
+  await start();
+  const states = [];
+  client.onState(({ state, error }) => states.push(`${state}: ${error.code}`));
+  refusing = ['shop_a', 'b'];
+  members.socket.end(4401);
+  await time.pass(59_000);
+  assert.deepEqual(states, ['unauthenticated: unauthenticated']);
+  assert.ok(members.asked('auth').length < 35);
+
+  await time.pass(15_000);
+  assert.equal(states.at(-1), 'closed: unauthenticated');
+});
+
+test('an outage does not count toward that minute', async () => {
+  await start();
+  refusing = ['shop_a', 'b'];
+  members.accepts = false;
+  members.socket.end(4401);
+  await time.pass(120_000);
+  members.accepts = true;
+  await time.pass(50_000);
+  refusing = [];
+  await time.pass(6_000);
+
+  assert.equal(client.state, 'connected');
+});
+
+test('a wrong credential fails the calls that await the first connection at once', async () => {
+  const started = start({ credential: 'wrong' });
+  const lease = watched(client.locks.acquire('a'));
+  await started;
+  await time.pass(200);
+
+  assert.equal(lease.failure.code, 'unauthenticated');
+});
+
+test('each ignored option gets one warning', async context => {
+  const warn = context.mock.method(console, 'warn', () => {});
+  members.on['entity.request'] = () => ({ reply: 1 });
+  await start({ token: 'secret' });
+  await client.request('e', 'k', 1, { timeout: 5 });
+  await client.request('e', 'k', 1, { timeout: 5 });
+  await client.locks.semaphore('s', 2).acquire({ limit: 3 });
+  await client.locks.acquire('a', { ifAvailable: true, wait: 5 });
+
+  assert.deepEqual(warn.mock.calls.map(call => /option (\w+)/.exec(call.arguments[1])[1]), ['token', 'timeout', 'limit', 'wait']);
+  assert.throws(() => connect([], { WebSocket: members.WebSocket }), /urls: none/);
+  assert.throws(() => connect('10.0.0.1:8080', { WebSocket: members.WebSocket }), /url: 10.0.0.1:8080 .expected/);
+});
