@@ -3,7 +3,10 @@ package dev.carabiner.client;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The address of a member's WebSocket gateway.
@@ -13,6 +16,10 @@ import java.util.Optional;
  */
 record Address(String host, int port, boolean tls, String path) {
     private static final String GATEWAY = "/v1/ws";
+
+    /** {@link URI} finds no host in names that containers have, such as {@code shop_locks} or {@code locks.1}. */
+    private static final Pattern AUTHORITY = Pattern.compile("(?<host>\\[.+]|[\\w.-]+)(?::(?<port>\\d{1,9})?)?");
+
     private static final String EXPECTED =
             "ws, wss, http or https, a host, and optionally a port and a path, such as http://127.0.0.1:8080";
 
@@ -38,18 +45,20 @@ record Address(String host, int port, boolean tls, String path) {
      *     information, which may be a secret.
      */
     static Address parse(URI uri) {
-        if (uri.getRawUserInfo() != null) {
+        String rawAuthority = Objects.toString(uri.getRawAuthority(), "");
+        if (rawAuthority.contains("@")) {
             throw refused("an address with user information", "credentials are set with withCredential");
         }
-        if (uri.getHost() == null || uri.getRawQuery() != null || uri.getRawFragment() != null) {
+        Matcher authority = AUTHORITY.matcher(rawAuthority);
+        if (!authority.matches() || uri.getRawQuery() != null || uri.getRawFragment() != null) {
             throw refused(uri.toString(), EXPECTED);
         }
         boolean tls = tls(uri).orElseThrow(() -> refused(uri.toString(), EXPECTED));
-        int port = uri.getPort() < 0 ? tls ? 443 : 80 : uri.getPort();
+        int port = authority.group("port") == null ? tls ? 443 : 80 : Integer.parseInt(authority.group("port"));
         if (port < 1 || port > 65_535) {
             throw refused(uri.toString(), "a port from 1 to 65535");
         }
-        String host = uri.getHost();
+        String host = authority.group("host");
         boolean bracketed = host.startsWith("[");
         return new Address(
                 bracketed ? host.substring(1, host.length() - 1) : host,
@@ -82,6 +91,10 @@ record Address(String host, int port, boolean tls, String path) {
 
     @Override
     public String toString() {
-        return (tls ? "wss://" : "ws://") + (host.contains(":") ? "[" + host + "]" : host) + ":" + port + path;
+        return (tls ? "wss://" : "ws://") + authority() + path;
+    }
+
+    String authority() {
+        return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
     }
 }

@@ -97,6 +97,10 @@ final class AddressRotation {
         return addresses.size() > 1 || triesPerAddress() > 1;
     }
 
+    int triesPerRound() {
+        return addresses.size() * triesPerAddress();
+    }
+
     /** How many tries each address gets in a round. */
     private int triesPerAddress() {
         return hosts.values().stream().mapToInt(host -> host.count).max().orElse(1);
@@ -117,7 +121,7 @@ final class AddressRotation {
      *     and there is another address
      */
     Duration moveOn(boolean goingAway) {
-        int round = moves / (addresses.size() * triesPerAddress());
+        int round = moves / triesPerRound();
         moves = Math.min(moves + 1, Integer.MAX_VALUE - 1);
         index = (index + 1) % addresses.size();
         if (round == 0) {

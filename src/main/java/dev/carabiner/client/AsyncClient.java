@@ -1,5 +1,6 @@
 package dev.carabiner.client;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.carabiner.AsyncLease;
 import dev.carabiner.AsyncLeaseSet;
 import dev.carabiner.BlockingLocks;
@@ -9,6 +10,7 @@ import dev.carabiner.LockException;
 import dev.carabiner.LockOptions;
 import dev.carabiner.Locks;
 import dev.carabiner.OperationFailure;
+import dev.carabiner.Registration;
 import dev.carabiner.internal.holder.async.LinkedAsyncLocks;
 import dev.carabiner.internal.holder.async.StageDelivery;
 import dev.carabiner.internal.holder.lease.ServiceErrors;
@@ -21,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -38,7 +41,7 @@ import java.util.function.Supplier;
  * Whatever it does, it delays no renewal. If it rejects a grant, the lease is released, and the
  * stage fails with the executor's exception. If it leaves a grant for a whole time to live, the
  * lease is released, and the stage fails with {@code unavailable}. If it rejects any other outcome,
- * the stage gets that outcome on a thread of this client.
+ * or leaves it for 30 s, the stage gets that outcome on a thread of this client.
  *
  * <p><b>Cancelling.</b> If the caller ends the stage of an acquire, by {@code cancel},
  * {@code orTimeout} or otherwise, the client cancels the wait, and releases a late grant. That
@@ -54,7 +57,7 @@ public final class AsyncClient {
     private final StageDelivery delivery;
     private final LinkedAsyncLocks locks;
 
-    private AsyncClient(OwnVertx vertx, CarabinerClient client, StageDelivery delivery) {
+    AsyncClient(OwnVertx vertx, CarabinerClient client, StageDelivery delivery) {
         this.vertx = vertx;
         this.client = client;
         this.delivery = delivery;
@@ -157,6 +160,22 @@ public final class AsyncClient {
     /** The same, with a timeout of 30 s. */
     public <M, R> CompletionStage<R> request(EntityType<M, R> type, String key, M message) {
         return delivery.of(client.request(type, entities -> entities.request(key, message)));
+    }
+
+    /** Returns how the client is connected now. */
+    public ClientState state() {
+        return client.state();
+    }
+
+    /** Registers a listener for later changes of {@link #state}. It gets them in order, on a thread of its own. */
+    @CanIgnoreReturnValue
+    public Registration onState(Consumer<ClientState.Change> listener) {
+        return client.onStateOnOwnThread(listener);
+    }
+
+    /** Asks the member whether it can serve locks. Takes no lock, ends within 2 s, and never fails. */
+    public CompletionStage<ClientHealth> checkHealth() {
+        return delivery.of(client.health().run());
     }
 
     /** The same locks, for threads that may block, and for partitions, ShedLock and {@code LockMetrics}. */

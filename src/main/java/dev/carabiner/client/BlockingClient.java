@@ -1,15 +1,20 @@
 package dev.carabiner.client;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.carabiner.BlockingLocks;
 import dev.carabiner.EntityType;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.KeyedException;
 import dev.carabiner.LockException;
+import dev.carabiner.Registration;
+import dev.carabiner.internal.holder.async.StageDelivery;
 import dev.carabiner.internal.holder.blocking.BlockedThreads;
 import dev.carabiner.internal.vertx.LibraryVersions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -73,6 +78,28 @@ public final class BlockingClient implements AutoCloseable {
             vertx.close();
             throw failure;
         }
+    }
+
+    /** Returns how the client is connected now. */
+    public ClientState state() {
+        return client.state();
+    }
+
+    /** Registers a listener for later changes of {@link #state}. It gets them in order, on a thread of its own. */
+    @CanIgnoreReturnValue
+    public Registration onState(Consumer<ClientState.Change> listener) {
+        return client.onStateOnOwnThread(listener);
+    }
+
+    /** Asks the member whether it can serve locks. Takes no lock, ends within 2 s, and never fails. */
+    public ClientHealth checkHealth() {
+        BlockedThreads.requireMayBlock("CarabinerClient.checkHealth");
+        return client.health().run().join();
+    }
+
+    /** The same client, for code that must not block. Closing either one closes both. */
+    public AsyncClient async(Executor executor) {
+        return new AsyncClient(vertx, client, new StageDelivery(executor));
     }
 
     /** The locks of the cluster. Each call returns the same object. */

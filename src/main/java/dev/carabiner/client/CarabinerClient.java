@@ -30,6 +30,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -59,9 +60,9 @@ import java.util.function.Supplier;
  * background.
  *
  * <p><b>End.</b> The client ends with {@link #close}, when the verticle that made it is undeployed,
- * or when its Vert.x closes and all verticles have stopped. It also ends if a member refuses its
- * credentials (401 or 403 to the handshake, 4401 or 4403 as close code) and it has no others,
- * because every further try would fail too. If the process dies, the members withdraw its waits at
+ * or when its Vert.x closes and all verticles have stopped. It also ends if, for a minute, every
+ * member that it can reach has refused its credential, and it has no other one.
+ * If the process dies, the members withdraw its waits at
  * once, and its leases last until the end of their time to live.
  */
 public final class CarabinerClient {
@@ -69,12 +70,14 @@ public final class CarabinerClient {
 
     private final SocketLink link;
     private final LinkedLocks locks;
+    private final HealthCheck health;
     private final AtomicBoolean closing = new AtomicBoolean();
     private final Promise<Void> closed = Promise.promise();
 
     private CarabinerClient(SocketLink link, LinkedLocks locks) {
         this.link = link;
         this.locks = locks;
+        this.health = new HealthCheck(link);
         link.moveOnlyIf(locks::renewsAll);
     }
 
@@ -98,8 +101,7 @@ public final class CarabinerClient {
      * credential; its leases last, but waits may lose their places.
      *
      * @param credential returns the current credential; called at each handshake, on a context of
-     *     this client. It must not block, so fetch the next credential elsewhere and in time. The
-     *     client ends if a member refuses a credential and this still returns the same one.
+     *     this client. It must not block, so fetch the next credential elsewhere and in time.
      */
     public static Future<CarabinerClient> connect(Vertx vertx, ClientOptions options, Supplier<String> credential) {
         return connect(vertx, options, new Credentials(options, Optional.of(credential)));
@@ -110,7 +112,7 @@ public final class CarabinerClient {
         if (unusable.isPresent()) {
             return Future.failedFuture(new IllegalStateException(unusable.get()));
         }
-        warnOfOpenCredential(options);
+        warnOfClearText(options, credentials);
         Context owner = vertx.getOrCreateContext();
         SocketLink link = new SocketLink(vertx, options, credentials, new Random());
         JsonLink json = new JsonLink(link::callForLocks, link::bulkBytes, link::welcome, link::outage);
@@ -156,8 +158,12 @@ public final class CarabinerClient {
         return connect(vertx, ClientOptions.of(address).withCredential(credential));
     }
 
-    private static void warnOfOpenCredential(ClientOptions options) {
-        if (options.credential().isPresent()) {
+    private static void warnOfClearText(ClientOptions options, Credentials credentials) {
+        if ((options.trust().isPresent() || options.certificate().isPresent())
+                && options.addresses().stream().map(Address::parse).noneMatch(Address::tls)) {
+            LOG.log(Level.WARNING, "{0}: the options for TLS have no effect; use https or wss", options.addresses());
+        }
+        if (credentials.exist()) {
             options.addresses().stream()
                     .map(Address::parse)
                     .filter(address -> !address.tls() && !address.isLoopback())
@@ -257,6 +263,31 @@ public final class CarabinerClient {
         return link.listen(listener);
     }
 
+    /** Returns how the client is connected now. */
+    public ClientState state() {
+        return link.states().current();
+    }
+
+    /** Registers a listener for later changes of {@link #state}. It runs on the context of the caller. */
+    @CanIgnoreReturnValue
+    public Registration onState(Consumer<ClientState.Change> listener) {
+        Context caller = link.context().owner().getOrCreateContext();
+        return link.states().listen(listener, task -> Contexts.run(caller, task, () -> {}));
+    }
+
+    Registration onStateOnOwnThread(Consumer<ClientState.Change> listener) {
+        return link.states().listen(listener, ClientStates.ownThread());
+    }
+
+    /** Asks the member whether it can serve locks. Takes no lock, completes within 2 s, and never fails. */
+    public Future<ClientHealth> checkHealth() {
+        return Future.fromCompletionStage(health.run(), link.context().owner().getOrCreateContext());
+    }
+
+    HealthCheck health() {
+        return health;
+    }
+
     /** The gateway to which the client is connected; empty while there is no connection. */
     public Optional<URI> member() {
         return link.member().map(Address::toString).map(URI::create);
@@ -264,7 +295,7 @@ public final class CarabinerClient {
 
     /**
      * Completes when the client is closed, by {@link #close} or with its verticle or Vert.x. Fails
-     * with {@code unauthenticated} or {@code forbidden} if a member has refused its credentials;
+     * with {@code unauthenticated} or {@code forbidden} if it has ended for its credential;
      * its leases are then lost at the end of their time to live.
      */
     public Future<Void> closed() {

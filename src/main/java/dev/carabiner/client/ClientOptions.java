@@ -65,6 +65,7 @@ public record ClientOptions(
     private static final int MAX_IN_FLIGHT = 20_000;
 
     private static final int MIN_FRAME = 1024;
+    private static final Pattern ADDRESS_SEPARATOR = Pattern.compile(",(?=\\s*\\w+://)");
     private static final Pattern TOKEN = Pattern.compile("[\\x21-\\x7e]+");
 
     public ClientOptions {
@@ -116,12 +117,15 @@ public record ClientOptions(
     }
 
     /**
-     * The defaults, for these addresses.
+     * The defaults, for these addresses. One text may list several, with commas between them.
      *
      * @throws IllegalArgumentException if one of them cannot be used
      */
     public static ClientOptions of(String... addresses) {
-        return of(Arrays.stream(addresses).map(Address::uri).toList());
+        return of(Arrays.stream(addresses)
+                .flatMap(ADDRESS_SEPARATOR::splitAsStream)
+                .map(Address::uri)
+                .toList());
     }
 
     /**
@@ -142,9 +146,9 @@ public record ClientOptions(
                 Optional.empty());
     }
 
-    /** The same options, with a credential. */
+    /** The same options, with a credential. White space around it, such as the line end of a file, is dropped. */
     public ClientOptions withCredential(String token) {
-        return with(copy -> copy.credential = Optional.of(token));
+        return with(copy -> copy.credential = Optional.of(token.strip()));
     }
 
     /** The same options, with another text that shows people who holds a lock. */
@@ -164,8 +168,7 @@ public record ClientOptions(
     /**
      * The same options, for an application that must start while the cluster is down.
      * {@code connect} returns at once, and the client keeps trying. Until it reaches a member,
-     * calls fail with {@code unavailable} as in any outage. If a member refuses the credentials,
-     * the client logs that and ends. Replaces {@link #connectingFor}.
+     * calls fail with {@code unavailable} as in any outage. Replaces {@link #connectingFor}.
      */
     public ClientOptions connectingInBackground() {
         return withConnecting(Duration.ZERO);

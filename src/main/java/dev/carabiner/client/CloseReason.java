@@ -72,9 +72,7 @@ record CloseReason(int code, String text) {
         return code == TOO_BIG;
     }
 
-    /**
-     * The failure that ends the client if the member refused its credentials, as all others would.
-     */
+    /** The failure, if the member refused the credential. */
     Optional<OperationFailure> refusal(Address address) {
         return switch (code) {
             case UNAUTHENTICATED -> Optional.of(refused(ErrorCode.UNAUTHENTICATED, address));

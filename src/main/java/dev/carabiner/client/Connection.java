@@ -3,6 +3,7 @@ package dev.carabiner.client;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.protocol.AcquireArgs;
+import dev.carabiner.internal.protocol.LockFailures;
 import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.WelcomeDocument;
 import dev.carabiner.internal.vertx.HostNames;
@@ -46,9 +47,13 @@ final class Connection implements MemberSocket.Listener {
     private final User user;
     private final SocketClients sockets;
     private final Discovery discovery;
+    private final CredentialRefusals refusals = new CredentialRefusals();
 
     private Optional<MemberSocket> current = Optional.empty();
     private boolean up;
+
+    /** Whether the caller of {@code connect} still waits, and so should learn of a mistake at once. */
+    private boolean awaited;
 
     /** False once a proxy has swallowed the subprotocol, if the client can do without it. */
     private boolean offersSubprotocol = true;
@@ -89,7 +94,10 @@ final class Connection implements MemberSocket.Listener {
         /** The socket is gone. Its calls get no response, and may have been carried out. */
         void down(CloseReason closeReason);
 
-        /** A member has refused the credentials; there will be no further socket. */
+        /** The client has no usable socket, and keeps trying. */
+        void failed(ClientState state, OperationFailure why);
+
+        /** The client gives up its credential; there will be no further socket. */
         void refused(OperationFailure refusal);
 
         /** An attempt to connect has thrown, as when a library lacks a class. Another one will follow. */
@@ -103,6 +111,7 @@ final class Connection implements MemberSocket.Listener {
         this.credentials = credentials;
         this.rotation = rotation;
         this.user = user;
+        this.awaited = !options.connecting().isZero();
         this.sockets = new SocketClients(vertx, options);
         this.discovery =
                 new Discovery(options.addresses().stream().map(Address::parse).toList());
@@ -126,6 +135,7 @@ final class Connection implements MemberSocket.Listener {
             current = Optional.empty();
             lastCloseReason = reason;
             connectAfter(rotation.moveOn(false));
+            user.failed(ClientState.CONNECTING, LockFailures.unavailable("connecting has failed: " + thrown));
             user.threw(thrown);
         }
     }
@@ -134,7 +144,7 @@ final class Connection implements MemberSocket.Listener {
         try {
             currentOptions = credentials.next();
         } catch (RuntimeException none) {
-            if (options.connecting().isZero()) {
+            if (!awaited) {
                 throw none; // The source of the credential may be down too.
             }
             user.refused(new OperationFailure(
@@ -207,6 +217,10 @@ final class Connection implements MemberSocket.Listener {
 
     private void use(MemberSocket fresh) {
         up = true;
+        awaited = false;
+        if (credentials.exist()) {
+            refusals.forget(); // Without a credential, the handshake proves nothing.
+        }
         LOG.log(Level.DEBUG, "connected to {0}", fresh.address());
         user.up();
     }
@@ -241,6 +255,11 @@ final class Connection implements MemberSocket.Listener {
             if (event.data().getValue("frame") instanceof Integer bytes) {
                 frame = bytes;
             }
+            if (Boolean.FALSE.equals(event.data().getValue("authenticated"))) {
+                user.failed(
+                        ClientState.UNAUTHENTICATED,
+                        new OperationFailure(ErrorCode.UNAUTHENTICATED, from.address() + " requires a credential"));
+            }
             if (event.name().equals(Discovery.WELCOME)) {
                 welcomed(from, event.data());
             }
@@ -251,6 +270,7 @@ final class Connection implements MemberSocket.Listener {
 
     private void welcomed(MemberSocket from, JsonObject welcome) {
         lastWelcome = welcome;
+        refusals.forget();
         user.welcomed();
         if (!options.discovering()) {
             return;
@@ -259,7 +279,7 @@ final class Connection implements MemberSocket.Listener {
             leave("it is a member of another cluster");
             return;
         }
-        rotation.replace(discovery.addresses(from.address(), welcome, credentials.isSent()));
+        rotation.replace(discovery.addresses(from.address(), welcome, credentials.exist()));
         if (!up) {
             use(from);
         }
@@ -288,9 +308,14 @@ final class Connection implements MemberSocket.Listener {
         // A discovered address that refuses the handshake may belong to anyone, or reject the name.
         Optional<OperationFailure> refusal =
                 closeReason.refusal(gone.address()).filter(refused -> wasUp || discovery.isGiven(gone.address()));
-        if (refusal.isPresent() && !canTryAnotherCredential(refusal.get())) {
-            user.refused(refusal.get());
+        if (givesUpAfter(refusal)) {
+            user.refused(refusal.orElseThrow());
             return;
+        }
+        if (refusal.isPresent()) {
+            user.failed(ClientState.UNAUTHENTICATED, refusal.get());
+        } else if (wasUp || !refusals.areOngoing()) {
+            user.failed(ClientState.CONNECTING, LockFailures.unavailable(gone.address() + ": " + closeReason));
         }
         if (wasUp && gone.age(System.nanoTime()).compareTo(STABLE_PERIOD) > 0) {
             rotation.restartRounds();
@@ -317,6 +342,23 @@ final class Connection implements MemberSocket.Listener {
             rotation.restartRounds();
             connectAfter(Duration.ZERO);
         }
+    }
+
+    private boolean givesUpAfter(Optional<OperationFailure> refusal) {
+        if (refusal.filter(this::canTryAnotherCredential).isPresent()) {
+            refusals.forget();
+            return false;
+        }
+        if (awaited) {
+            return refusal.isPresent();
+        }
+        if (refusal.isPresent() && !refusals.areOngoing()) {
+            LOG.log(
+                    Level.WARNING,
+                    "{0}; the client keeps trying for a minute",
+                    refusal.get().getMessage());
+        }
+        return refusals.givesUpAfter(refusal.isPresent(), rotation.triesPerRound(), System.nanoTime());
     }
 
     private boolean canTryAnotherCredential(OperationFailure refusal) {

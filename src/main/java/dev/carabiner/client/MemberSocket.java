@@ -93,7 +93,8 @@ final class MemberSocket {
         handshake.setHost(ip);
         handshake.setPort(address.port());
         handshake.setSsl(address.tls());
-        handshake.setURI(address.toString()); // With the host, so that the header Host has the name.
+        handshake.setURI(address.path());
+        handshake.putHeader("Host", address.authority().replaceFirst(address.tls() ? ":443$" : ":80$", ""));
         // A page in a browser has an origin; this client has none. The one that Vert.x would send
         // is the address it connects to. Behind a proxy that is not the Host that the member sees.
         handshake.setAllowOriginHeader(false);

@@ -56,6 +56,7 @@ final class SocketLink {
     private final List<Runnable> disconnectListeners = new CopyOnWriteArrayList<>();
     private final Promise<Void> opened = Promise.promise();
     private final Promise<Void> closed = Promise.promise();
+    private final ClientStates states = new ClientStates();
 
     // Owned by the context of the link.
     private final Calls calls;
@@ -124,6 +125,10 @@ final class SocketLink {
             }
         });
         return options.connecting().isZero() ? Future.succeededFuture() : opened.future();
+    }
+
+    ClientStates states() {
+        return states;
     }
 
     /** The context on which the link does its work. */
@@ -357,6 +362,7 @@ final class SocketLink {
         @Override
         public void up() {
             member = connection.flatMap(Connection::member);
+            states.enter(ClientState.CONNECTED, Optional.empty());
             calls.startOver();
             sendBacklog();
             watcher.startAgain();
@@ -389,8 +395,13 @@ final class SocketLink {
         }
 
         @Override
+        public void failed(ClientState state, OperationFailure why) {
+            states.enter(state, Optional.of(why));
+        }
+
+        @Override
         public void refused(OperationFailure refusal) {
-            if (options.connecting().isZero()) {
+            if (options.connecting().isZero() || opened.future().isComplete()) {
                 LOG.log(System.Logger.Level.ERROR, "the client has ended: {0}", refusal.getMessage());
             }
             finish(refusal);
@@ -512,6 +523,7 @@ final class SocketLink {
             return;
         }
         over = Optional.of(failure);
+        states.enter(ClientState.CLOSED, over);
         member = Optional.empty();
         vertx.cancelTimer(tickTimer);
         watcher.close();

@@ -9,6 +9,7 @@ import dev.carabiner.cluster.TestCluster;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,8 +35,10 @@ final class ClosedClientIT {
     @Test
     void close_ofAClientThatWasRefusedAfterVertxHasClosed_ends() throws Exception {
         CarabinerClient client = TestCluster.await(CarabinerClient.connect(own, member.url()));
+        member.refuse(401);
         member.close(4401);
-        TestCluster.awaitUntil("the refusal", () -> client.closed().failed());
+        TestCluster.awaitUntil(
+                "the refusal", Duration.ofMinutes(2), () -> client.closed().failed());
         own.close().await(60, TimeUnit.SECONDS);
 
         client.close().await(60, TimeUnit.SECONDS);

@@ -69,12 +69,15 @@ final class OutageIT {
     }
 
     @Test
-    void connect_inTheBackgroundWithWrongCredentials_failsItsCalls() {
+    void connect_inTheBackgroundWithWrongCredentials_saysSoAndRecovers() {
         member.refuse(401);
         try (BlockingClient client = BlockingClient.connect(inBackground())) {
-            assertThatThrownBy(client.locks().asLock("jobs")::lock)
-                    .isInstanceOfSatisfying(
-                            LockException.class, no -> assertThat(no.code()).isEqualTo("unauthenticated"));
+            TestCluster.awaitUntil("the refusal", () -> client.state() == ClientState.UNAUTHENTICATED);
+            assertThat(client.checkHealth().reason()).contains("401");
+            assertThatThrownBy(() -> client.locks().acquire("jobs")).hasMessageContaining("401");
+
+            member.refuse(0);
+            TestCluster.awaitUntil("a connection", () -> client.state() == ClientState.CONNECTED);
         }
     }
 

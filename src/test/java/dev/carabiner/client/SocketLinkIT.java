@@ -19,6 +19,8 @@ import io.vertx.core.ThreadingModel;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.dns.AddressResolverOptions;
 import io.vertx.core.http.HttpClosedException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -187,14 +189,44 @@ final class SocketLinkIT {
     }
 
     @Test
-    void close_with4403_endsTheLinkAndItsCalls() {
+    void close_with4403_movesTheCallsToTheNextMember() {
         SocketLink link = openedToBoth();
         Future<JsonObject> call = link.call("lock.acquire", wait60());
         awaitAsked(first, 1);
         first.close(4403);
 
-        assertThat(failure(call).code()).isEqualTo(ErrorCode.FORBIDDEN);
-        assertThat(failure(link.closed()).code()).isEqualTo(ErrorCode.FORBIDDEN);
+        awaitAsked(second, 1);
+        assertThat(call.isComplete()).isFalse();
+        assertThat(link.states().current()).isEqualTo(ClientState.CONNECTED);
+    }
+
+    @Test
+    void health_atASilentOrOldMember_isDownOrUnknown() {
+        HealthCheck check = new HealthCheck(openedToBoth());
+        assertThat(check.run().join())
+                .isEqualTo(new ClientHealth(ClientHealth.Status.DOWN, "the member did not respond within 2 s"));
+
+        List.of(first, second)
+                .forEach(member -> member.answer((socket, request) -> FakeMember.fail(socket, request, "bad_request")));
+        TestCluster.awaitUntil("unknown", () -> check.run().join().status() == ClientHealth.Status.UNKNOWN);
+    }
+
+    @Test
+    void open_aNameWithAnUnderscore_sendsItAsTheHost() {
+        Vertx resolving = Vertx.vertx(new VertxOptions()
+                .setAddressResolverOptions(
+                        new AddressResolverOptions().setHostsValue(Buffer.buffer("127.0.0.1 shop_locks.1\\n"))));
+        try {
+            String host = "shop_locks.1:" + first.port();
+            assertThat(TestCluster.await(
+                                    CarabinerClient.connect(resolving, options("http://" + host + ", ws://" + host)))
+                            .state())
+                    .isEqualTo(ClientState.CONNECTED);
+            TestCluster.awaitUntil("a socket", () -> !first.sockets().isEmpty());
+            assertThat(first.sockets().get(0).headers().getAll("Host")).containsExactly(host);
+        } finally {
+            TestCluster.await(resolving.close());
+        }
     }
 
     @Test

@@ -91,7 +91,7 @@ final class AsyncRequest<T> {
         }
     }
 
-    private void refused(RuntimeException refusal) {
+    private void refused(Throwable refusal) {
         giveBackUnlessTaken();
         stage.completeExceptionally(refusal);
     }

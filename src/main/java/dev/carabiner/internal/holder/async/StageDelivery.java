@@ -1,11 +1,16 @@
 package dev.carabiner.internal.holder.async;
 
 import dev.carabiner.internal.holder.blocking.CallbackPools;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -16,7 +21,12 @@ import java.util.function.Consumer;
  * for each pending stage.
  */
 public final class StageDelivery {
+    /** An executor may drop a task in silence, as {@code DiscardPolicy} and {@code shutdownNow} do. */
+    private static final Duration DROP_TIMEOUT = Duration.ofSeconds(30);
+
     private final Executor couriers;
+    private final ScheduledExecutorService watchdog;
+    private final Duration dropTimeout;
     private final Executor executor;
 
     public StageDelivery(Executor executor) {
@@ -24,13 +34,28 @@ public final class StageDelivery {
     }
 
     StageDelivery(Executor couriers, Executor executor) {
+        this(couriers, newWatchdog(), DROP_TIMEOUT, executor);
+    }
+
+    StageDelivery(Executor couriers, ScheduledExecutorService watchdog, Duration dropTimeout, Executor executor) {
+        this.watchdog = watchdog;
+        this.dropTimeout = dropTimeout;
         this.couriers = couriers;
         this.executor = Objects.requireNonNull(executor, "executor: null (expected: an Executor)");
     }
 
+    static ScheduledExecutorService newWatchdog() {
+        ScheduledThreadPoolExecutor watchdog =
+                new ScheduledThreadPoolExecutor(1, CallbackPools.daemons("carabiner-stage"));
+        watchdog.setRemoveOnCancelPolicy(true);
+        watchdog.setKeepAliveTime(1, TimeUnit.SECONDS);
+        watchdog.allowCoreThreadTimeOut(true);
+        return watchdog;
+    }
+
     /** The same threads, for another executor. */
     public StageDelivery to(Executor other) {
-        return new StageDelivery(couriers, other);
+        return new StageDelivery(couriers, watchdog, dropTimeout, other);
     }
 
     /** A stage with the outcome of the source. Cancelling it does not affect the source. */
@@ -46,16 +71,18 @@ public final class StageDelivery {
                     ? () -> stage.complete(result)
                     : () -> stage.completeExceptionally(unwrapped(failure));
             // The caller must learn of a loss or a reply even if its executor has shut down.
+            ScheduledFuture<?> overdue = watchdog.schedule(complete, dropTimeout.toMillis(), TimeUnit.MILLISECONDS);
+            var unusedEnd = stage.whenComplete((any, anyFailure) -> overdue.cancel(false));
             run(complete, refusal -> complete.run());
         });
     }
 
     /** Runs a task on the executor, or else {@code refused} on a thread of our own. */
-    void run(Runnable task, Consumer<RuntimeException> refused) {
+    void run(Runnable task, Consumer<Throwable> refused) {
         couriers.execute(() -> {
             try {
                 executor.execute(task);
-            } catch (RuntimeException refusal) {
+            } catch (RuntimeException | Error refusal) {
                 refused.accept(refusal);
             }
         });
