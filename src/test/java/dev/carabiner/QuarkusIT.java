@@ -2,9 +2,11 @@ package dev.carabiner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.client.BlockingClient;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.internal.cli.ChildProcess;
 import dev.carabiner.internal.cli.DurableNodes;
+import dev.carabiner.internal.cli.InitCluster;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -12,10 +14,12 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,9 +33,11 @@ final class QuarkusIT {
     @TempDir
     private Path folder;
 
+    private static Path built;
+
     @Test
     void application_withOnlyTheClientJar_keepsItsLockWhenTheLeaderIsKilled() throws Exception {
-        Path built = build();
+
         assertThat(built.resolve("lib/main").toFile().list())
                 .anyMatch(jar -> jar.startsWith("io.vertx.vertx-core-4.5."))
                 .filteredOn(jar -> jar.contains("carabiner"))
@@ -41,7 +47,9 @@ final class QuarkusIT {
             members.start(0, 1, 2);
             members.awaitWhole();
             assertThat(members.at(0).acquire("ready", "test")).isPositive();
-            try (ChildProcess application = start(built, members)) {
+            String urls =
+                    IntStream.range(0, 3).mapToObj(i -> members.at(i).url()).collect(Collectors.joining(","));
+            try (ChildProcess application = start(urls, Map.of())) {
                 application.awaitLine(line -> line.contains("Listening on"), TestJvm.TIMEOUT);
                 CompletableFuture<HttpResponse<String>> billed = post("/orders/42");
                 application.awaitLine(
@@ -64,8 +72,45 @@ final class QuarkusIT {
         }
     }
 
-    private Path build() throws Exception {
-        Path project = folder.resolve("application");
+    @Test
+    void application_onAClusterFromInit_reportsHealthAndTimeouts_andReleasesAtSigterm() throws Exception {
+        WebPage wellness = new WebPage(port, "/q/health/well");
+        try (InitCluster cluster = new InitCluster(folder, Map.of());
+                ChildProcess application = start(
+                        cluster.urls(),
+                        Map.of(
+                                "CARABINER_CREDENTIAL",
+                                cluster.token(),
+                                "CARABINER_CACERT",
+                                cluster.ca().toString()))) {
+            application.awaitLine(line -> line.contains("Listening on"), TestJvm.TIMEOUT);
+            cluster.start(0, 1, 2);
+            wellness.await("^200");
+            cluster.member(1).close();
+            cluster.member(2).close();
+            wellness.await("^503.*no quorum");
+            assertThat(new WebPage(port, "/q/health/ready").read()).startsWith("200");
+            cluster.start(1);
+            wellness.await("^200");
+
+            try (BlockingClient rival = BlockingClient.connect(cluster.options());
+                    BlockingLease taken = rival.locks()
+                            .acquire("orders/1", LockOptions.defaults().waitingFor(TestCluster.TIMEOUT))) {
+                assertThat(post("/" + taken.lock()).get(60, TimeUnit.SECONDS).statusCode())
+                        .isEqualTo(409);
+                CompletableFuture<HttpResponse<String>> billed = post("/orders/brief");
+                application.awaitLine(line -> line.startsWith(WORKS), TestCluster.TIMEOUT);
+                application.terminate();
+                assertThat(billed.get(60, TimeUnit.SECONDS).body()).isEqualTo("billed");
+                assertThat(application.awaitExit(TestCluster.TIMEOUT)).isEqualTo(143);
+                rival.locks().acquire("orders/brief").close();
+            }
+        }
+    }
+
+    @BeforeAll
+    static void build(@TempDir Path outside) throws Exception {
+        Path project = outside.resolve("application");
         MavenRun.copy(Path.of("src/it/quarkus"), project);
         var unused = MavenRun.apart(
                 project,
@@ -73,21 +118,21 @@ final class QuarkusIT {
                 "-Dcarabiner.version=" + MavenRun.version(),
                 "-Dquarkus.analytics.disabled=true",
                 "package");
-        return project.resolve("target/quarkus-app");
+        built = project.resolve("target/quarkus-app");
     }
 
-    private ChildProcess start(Path built, DurableNodes members) {
+    private ChildProcess start(String urls, Map<String, String> environment) {
         List<String> command = TestJvm.java();
         command.removeIf(word -> word.startsWith("--add-"));
         command.addAll(List.of(
                 "-Dquarkus.http.host=127.0.0.1",
                 "-Dquarkus.http.port=" + port,
-                IntStream.range(0, 3)
-                        .mapToObj(i -> members.at(i).url())
-                        .collect(Collectors.joining(",", "-Dlocks.members=", "")),
+                "-Dlocks.members=" + urls,
                 "-jar",
                 built.resolve("quarkus-run.jar").toString()));
-        return ChildProcess.start(folder, new ProcessBuilder(command));
+        ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment().putAll(environment);
+        return ChildProcess.start(folder, builder);
     }
 
     /** The time counts from when the cluster serves again, for a new owner begins each ttl anew. */

@@ -1,5 +1,6 @@
 package app;
 
+import dev.carabiner.LockException;
 import dev.carabiner.LockOptions;
 import dev.carabiner.client.AsyncClient;
 import io.smallrye.mutiny.Uni;
@@ -8,11 +9,13 @@ import io.vertx.core.Vertx;
 import jakarta.inject.Inject;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.core.Response;
 import java.time.Duration;
+import org.jboss.resteasy.reactive.server.ServerExceptionMapper;
 
 @Path("/orders/{id}")
 public class Orders {
-    private static final LockOptions WAITING = LockOptions.defaults().waitingFor(Duration.ofSeconds(20));
+    private static final LockOptions WAITING = LockOptions.defaults().waitingFor(Duration.ofSeconds(10));
 
     @Inject
     AsyncClient carabiner;
@@ -26,5 +29,10 @@ public class Orders {
         AsyncClient here = carabiner.withExecutor(task -> request.runOnContext(now -> task.run()));
         return Uni.createFrom().completionStage(() -> here.withLock(
                 "orders/" + id, WAITING, lease -> billing.bill(id, lease.token()).subscribeAsCompletionStage()));
+    }
+
+    @ServerExceptionMapper
+    Response refused(LockException failure) {
+        return Response.status(failure.code().equals("timeout") ? 409 : 503).entity(failure.code()).build();
     }
 }
