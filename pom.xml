@@ -61,6 +61,8 @@
     <!-- The one that this Micrometer is built with. -->
     <prometheus.version>1.7.0</prometheus.version>
     <shedlock.version>6.10.0</shedlock.version>
+    <spring.boot3.version>3.5.16</spring.boot3.version>
+    <spring.boot4.version>4.0.0</spring.boot4.version>
     <junit.version>5.14.4</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <!-- 1.10 prints a text of its own into every run. -->
@@ -250,6 +252,53 @@
       <groupId>net.javacrumbs.shedlock</groupId>
       <artifactId>shedlock-core</artifactId>
       <version>${shedlock.version}</version>
+      <scope>provided</scope>
+      <optional>true</optional>
+    </dependency>
+
+    <!-- For the auto-configuration, which only Spring Boot loads. Boot 4 has moved the health API. -->
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-autoconfigure</artifactId>
+      <version>${spring.boot3.version}</version>
+      <scope>provided</scope>
+      <optional>true</optional>
+      <exclusions>
+        <exclusion>
+          <groupId>io.micrometer</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-actuator</artifactId>
+      <version>${spring.boot3.version}</version>
+      <scope>provided</scope>
+      <optional>true</optional>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-health</artifactId>
+      <version>${spring.boot4.version}</version>
+      <scope>provided</scope>
+      <optional>true</optional>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-annotations</artifactId>
       <scope>provided</scope>
       <optional>true</optional>
     </dependency>
@@ -776,6 +825,9 @@
                     <include>dev/carabiner/client/**</include>
                     <include>dev/carabiner/micrometer/**</include>
                     <include>dev/carabiner/shedlock/**</include>
+                    <include>dev/carabiner/spring/**</include>
+                    <include>META-INF/spring/**</include>
+                    <include>META-INF/spring-configuration-metadata.json</include>
                     <include>dev/carabiner/internal/base/**</include>
                     <include>dev/carabiner/internal/holder/**</include>
                     <include>dev/carabiner/internal/mapping/**</include>

@@ -27,6 +27,8 @@
     <module>spring-4-0</module>
     <module>spring-3</module>
     <module>spring-3-netty</module>
+    <module>actuator-3</module>
+    <module>actuator-4</module>
     <module>beside-vertx-4</module>
     <module>webflux</module>
     <module>slf4j</module>

@@ -71,7 +71,8 @@ final class ArchitectureTest {
         ROOT + ".config",
         ROOT + ".micrometer",
         ROOT + ".ring",
-        ROOT + ".shedlock"
+        ROOT + ".shedlock",
+        ROOT + ".spring"
     };
 
     private static final String HAZELCAST = ROOT + ".internal.hazelcast";
@@ -295,7 +296,7 @@ final class ArchitectureTest {
     @ArchTest
     static final ArchRule ONE_PACKAGE_KNOWS_SHEDLOCK = noClasses()
             .that()
-            .resideOutsideOfPackage(ROOT + ".shedlock")
+            .resideOutsideOfPackages(ROOT + ".shedlock", ROOT + ".spring")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("net.javacrumbs.shedlock..");

@@ -134,7 +134,7 @@ final class ClientJarIT {
                 "app.Application",
                 "--server.address=127.0.0.1",
                 "--server.port=0",
-                "--locks.members=" + members.urls().get(0))) {
+                "--carabiner.client.members=" + members.urls().get(0))) {
             String url = "http://127.0.0.1:"
                     + application
                             .await(Pattern.compile("Netty started on port (\\d+)"))

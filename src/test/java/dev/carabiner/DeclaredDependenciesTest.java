@@ -56,8 +56,8 @@ final class DeclaredDependenciesTest {
 
         assertThat(found(SAMPLE, page))
                 .containsExactlyElementsOf(Stream.concat(
-                                code(CONSUMERS.resolve("spring"), "Application", "Jobs", "Registry"),
-                                code(CONSUMERS.resolve("webflux"), "Application", "Orders"))
+                                code(CONSUMERS.resolve("spring"), "Jobs", "Registry"),
+                                code(CONSUMERS.resolve("webflux"), "Orders"))
                         .toList());
     }
 
@@ -73,8 +73,8 @@ final class DeclaredDependenciesTest {
     @Test
     void quarkusSamples_inTheDocumentation_areThoseOfTheApplicationThatTheBuildRuns() {
         assertThat(found(SAMPLE, Path.of("src/site/markdown/async.md")))
-                .containsAll(
-                        code(Path.of("src/it/quarkus"), "Clients", "Orders").toList());
+                .containsAll(code(Path.of("src/it/quarkus"), "Clients", "Orders", "LocksCheck")
+                        .toList());
     }
 
     @Test

@@ -31,7 +31,8 @@ public final class JavaSurface {
             "dev.carabiner.config",
             "dev.carabiner.ring",
             "dev.carabiner.micrometer",
-            "dev.carabiner.shedlock");
+            "dev.carabiner.shedlock",
+            "dev.carabiner.spring");
 
     private static final Set<Class<?>> IMPLIED = Set.of(Object.class, Record.class, Enum.class);
 

@@ -102,14 +102,15 @@ final class SpringConsumersIT {
 
     @Test
     void application_onTheFirstBoot4_startsWithoutACluster_andRunsWithOne(ThreeMembers members) throws IOException {
-        String nobody =
-                "--locks.members=ws://127.0.0.1:" + TestCluster.freePorts(1).remove();
+        String nobody = "--carabiner.client.members=ws://127.0.0.1:"
+                + TestCluster.freePorts(1).remove();
         try (ConsumerProcess early = ConsumerProcess.start(logs, "spring", "spring-4-0", "app.Application", nobody);
                 ConsumerProcess served = ConsumerProcess.start(
                         logs,
                         "spring",
                         "spring-4-0",
                         "app.Application",
+                        nobody, // The application's own beans win.
                         "--locks.members=" + members.urls().get(0))) {
             early.await(Pattern.compile("Started Application"));
             early.await(Pattern.compile("was not taken: .*no member responded in time"));

@@ -1,11 +1,7 @@
 package app;
 
-import dev.carabiner.client.BlockingClient;
-import dev.carabiner.shedlock.CarabinerLockProvider;
-import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
 import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
-import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -14,11 +10,6 @@ import org.springframework.scheduling.annotation.Scheduled;
 @EnableScheduling
 @EnableSchedulerLock(defaultLockAtMostFor = "10m")
 public class Jobs {
-    @Bean
-    static LockProvider lockProvider(BlockingClient carabiner) {
-        return new CarabinerLockProvider(carabiner.locks());
-    }
-
     @Scheduled(cron = "*/2 * * * * *")
     @SchedulerLock(name = "jobs/report", lockAtLeastFor = "1500ms")
     public void report() {
