@@ -57,7 +57,10 @@ final class ClientJarIT {
                             "META-INF/NOTICE",
                             "META-INF/FastDoubleParser-LICENSE",
                             "META-INF/FastDoubleParser-ThirdParty-LICENSE",
-                            "META-INF/Schubfach-LICENSE");
+                            "META-INF/Schubfach-LICENSE",
+                            // Spring reads these two from every jar.
+                            "META-INF/spring/org.springframework.boot.autoconfigure.AutoConfiguration.imports",
+                            "META-INF/spring-configuration-metadata.json");
             assertThat(text(client, "META-INF/LICENSE")).isEqualTo(Files.readString(Path.of("LICENSE")));
         }
         assertThat(ModuleFinder.of(Path.of(jar)).find("dev.carabiner")).isPresent();

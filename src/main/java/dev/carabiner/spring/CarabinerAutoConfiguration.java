@@ -13,10 +13,10 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.core.env.Environment;
 
-/** Makes a {@link BlockingClient} if {@code carabiner.client.members} is set, and the application has none of its own. */
+/** Makes a {@link BlockingClient} if {@code carabiner.client.members} is set, and the application has no client of its own. */
 @AutoConfiguration
 @Conditional(MembersAreSet.class)
-@ConditionalOnMissingBean(BlockingClient.class)
+@ConditionalOnMissingBean({BlockingClient.class, AsyncClient.class})
 @EnableConfigurationProperties(ClientProperties.class)
 public final class CarabinerAutoConfiguration {
     private static final System.Logger LOG = System.getLogger(CarabinerAutoConfiguration.class.getName());

@@ -22,6 +22,10 @@ record ClientProperties(List<String> members, String credential, String cacert, 
     ClientOptions toOptions() {
         ClientOptions options = ClientOptions.of(members.toArray(String[]::new));
         if (hasText(credential)) {
+            if (credential.matches("\\$\\{[\\w.-]+}")) {
+                throw new IllegalArgumentException(
+                        PREFIX + ".credential: " + credential + " (expected: a placeholder that is set)");
+            }
             options = options.withCredential(credential);
         }
         if (hasText(cacert)) {
@@ -36,7 +40,9 @@ record ClientProperties(List<String> members, String credential, String cacert, 
     }
 
     private static Buffer pem(String name, @Nullable String location) {
-        String refusal = PREFIX + "." + name + ": " + location
+        // A key in another encoding would be taken for a path.
+        String shown = name.equals("cacert") ? location : "(not shown)";
+        String refusal = PREFIX + "." + name + ": " + shown
                 + " (expected: the path or classpath: location of a readable PEM file)";
         if (location == null || location.isBlank()) {
             throw new IllegalArgumentException(refusal);
@@ -52,7 +58,8 @@ record ClientProperties(List<String> members, String credential, String cacert, 
             }
             return Buffer.buffer(text);
         } catch (IOException unreadable) {
-            throw new IllegalArgumentException(refusal, unreadable);
+            throw new IllegalArgumentException(
+                    refusal + ": " + unreadable.getClass().getSimpleName());
         }
     }
 
