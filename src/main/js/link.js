@@ -482,7 +482,7 @@ export class Link {
     }
     this.#countFailedTry(why);
     if (!this.#ended) {
-      const isUnreachable = !wasUp && !this.#isSocketRefused;
+      const isUnreachable = !wasUp && this.#credentialRefusals.tries === 0; // It may be the one that accepts.
       this.#cancelPause = this.#alarms.after(this.#addresses.moveOn(code === 1001, isUnreachable), () => this.#connect());
     }
   }
@@ -492,16 +492,13 @@ export class Link {
     const refusals = this.#credentialRefusals;
     const round = this.#addresses.count;
     const isFixed = typeof this.#options.credential !== 'function'; // A function may yet find another one.
-    if (refusals.givesUpAfter(this.#isSocketRefused, round, this.#clock.now()) && isFixed) {
+    const isOver = refusals.givesUpAfter(this.#isSocketRefused, round, this.#clock.now());
+    const isAwaited = this.#lastUrl === null && this.#calls.size > 0; // The credential is probably a mistake.
+    if (isFixed && (isOver || (isAwaited && refusals.tries >= round))) {
       this.#finish(this.#refused);
     } else if (refusals.tries === 0) {
       this.#enter('connecting', why);
     } else {
-      if (isFixed && this.#lastUrl === null && refusals.tries >= round) {
-        // These calls await the first connection, and the credential is probably a mistake.
-        this.#calls.forEach(call => failUnanswered(call, this.#refused));
-        this.#calls.clear();
-      }
       this.#enter('unauthenticated', this.#refused);
     }
   }

@@ -142,7 +142,11 @@ final class Connection implements MemberSocket.Listener {
 
     private void attempt() {
         try {
-            currentOptions = credentials.next();
+            ClientOptions next = credentials.next();
+            if (!next.credential().equals(currentOptions.credential())) {
+                refusals.forget();
+            }
+            currentOptions = next;
         } catch (RuntimeException none) {
             if (!awaited) {
                 throw none; // The source of the credential may be down too.

@@ -91,7 +91,7 @@ final class PageEndIT {
                     default -> firefox.closeTab();
                 }
                 Supplier<JsonArray> held =
-                        () -> TestCluster.await(reader.call("lock.list", JsonObject.of("prefix", end, "count", 3)))
+                        () -> TestCluster.await(reader.call("lock.list", JsonObject.of("prefix", end, "count", 1_000)))
                                 .getJsonArray("locks");
                 TestCluster.awaitUntil(
                         "the releases of " + end, () -> held.get().size() <= 2);

@@ -54,7 +54,7 @@ final class ConnectedCommand {
         try {
             CarabinerClient client = result(CarabinerClient.connect(vertx, options));
             ProcessLog.started();
-            return work.at(client);
+            return workAt(client, work);
         } catch (ExecutionException failure) {
             terminal.complain(ConnectionAdvice.explain(failure, options));
             return status(failure);
@@ -72,6 +72,18 @@ final class ConnectedCommand {
         boolean tls =
                 options.addresses().stream().anyMatch(url -> url.getScheme().matches("(?i)https|wss"));
         return tls && needed.compareTo(options.connecting()) > 0 ? options.connectingFor(needed) : options;
+    }
+
+    /** While its credential is refused, a client fails calls as in an outage. Scripts must still see the difference. */
+    private static int workAt(CarabinerClient client, Work work) throws InterruptedException, ExecutionException {
+        try {
+            return work.at(client);
+        } catch (ExecutionException failure) {
+            if (client.state() == ClientState.UNAUTHENTICATED && status(failure) == ExitStatus.UNREACHABLE) {
+                throw new ExecutionException(new OperationFailure(ErrorCode.UNAUTHENTICATED, Terminal.reason(failure)));
+            }
+            throw failure;
+        }
     }
 
     static <T> T result(Future<T> future) throws InterruptedException, ExecutionException {

@@ -96,7 +96,7 @@ class AccessTest {
             assertThat(Access.refusalToRenew(nobody, "a").orElseThrow().code()).isEqualTo(ErrorCode.FORBIDDEN);
             assertThat(Access.refusalToRenew(caller("lock:read"), "a")).isPresent();
             assertThat(Access.refusalToRenew(caller("lock:write:a"), "a")).isEmpty();
-        } else if (op == Op.WATCH_STOP) {
+        } else if (op == Op.WATCH_STOP || op == Op.CLUSTER_HEALTH) {
             assertThatCode(() -> Access.check(nobody, op, asked)).doesNotThrowAnyException();
         } else {
             assertThat(catchThrowableOfType(OperationFailure.class, () -> Access.check(nobody, op, asked))

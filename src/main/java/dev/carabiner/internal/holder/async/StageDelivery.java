@@ -71,7 +71,8 @@ public final class StageDelivery {
                     ? () -> stage.complete(result)
                     : () -> stage.completeExceptionally(unwrapped(failure));
             // The caller must learn of a loss or a reply even if its executor has shut down.
-            ScheduledFuture<?> overdue = watchdog.schedule(complete, dropTimeout.toMillis(), TimeUnit.MILLISECONDS);
+            ScheduledFuture<?> overdue =
+                    watchdog.schedule(() -> couriers.execute(complete), dropTimeout.toMillis(), TimeUnit.MILLISECONDS);
             var unusedEnd = stage.whenComplete((any, anyFailure) -> overdue.cancel(false));
             run(complete, refusal -> complete.run());
         });
