@@ -5,7 +5,7 @@ import { HandlerCalls } from './calls.js';
 import { isPassing, releaseBriefly } from './lease.js';
 import { Probation } from './probation.js';
 import { PartitionRun } from './run.js';
-import { Share, YIELD_DELAY } from './share.js';
+import { Share, SMALL_GROUP, YIELD_DELAY } from './share.js';
 import { TroubleLog } from './trouble.js';
 import { VACANCY_LIMIT, VacancyAlarm } from './vacancy.js';
 
@@ -34,8 +34,6 @@ const LIMIT_BASE = 10_000;
 const ROUND_INTERVAL = 5_000;
 /** How long a lost event may hide a change of the group. */
 const GROUP_INTERVAL = 2_000;
-/** A group that is several times this size stretches the intervals by that factor, up to a limit. */
-const SMALL_GROUP = 40;
 const STRETCH_LIMIT = 5;
 /** What a large group adds to this by stretching it is the time for which it collects events before one read. */
 const EVENT_DELAY = 500;
@@ -210,7 +208,11 @@ export class Partitions {
     const vacant = this.#share.freeFor(VACANCY_LIMIT, this.#context.clock.now()).filter(each => !this.#runs.has(each));
     this.#alarm.check(vacant.map(each => this.#lockOf(each)), refusal);
     this.#nextListAt = free.length === 0 ? this.#context.clock.now() + this.#stretched(ROUND_INTERVAL) : 0;
-    return this.#share.yields(now) && !this.#hasQuota() ? YIELD_DELAY : this.#backoff.next();
+    if (this.#hasQuota()) {
+      // In a large group, those that have their share leave the members' time to those that do not.
+      return this.#stretched(this.#backoff.next() + EVENT_DELAY) - EVENT_DELAY;
+    }
+    return this.#share.yields(now) ? YIELD_DELAY : this.#backoff.next();
   }
 
   #wakeSoon() {

@@ -13,6 +13,9 @@ const LAST_REST = 300_000;
 export const YIELD_DELAY = 200;
 /** How many partitions are asked for at once. */
 const TAKE_LIMIT = 128;
+/** A group that is several times this size stretches its intervals by that factor, up to a limit. */
+export const SMALL_GROUP = 40;
+const GOLDEN_RATIO = 1.618034;
 
 export class Share {
   /** Whether this participant has yet to show that it stays. */
@@ -124,7 +127,10 @@ export class Share {
       return [];
     }
     // Each participant begins at another place, so that few ask for the same partition.
-    const first = Math.floor(this.#rank * free.length / this.#participants);
+    // In a large group, those below their quota have neighbouring ranks. The golden ratio spreads any run of ranks.
+    const first = Math.floor(this.#participants > SMALL_GROUP
+      ? this.#rank * GOLDEN_RATIO % 1 * free.length
+      : this.#rank * free.length / this.#participants);
     const timeFree = (/** @type {number} */ partition) => now - (this.#freeSince.get(partition) ?? now);
     const isLeftToOthers = (/** @type {number} */ partition) =>
       now - (this.#failedAt.get(partition) ?? -Infinity) < RESTART_DELAY ||

@@ -24,6 +24,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,6 +52,11 @@ final class SpreadCluster {
     final Map<String, Long> requests = new TreeMap<>();
 
     private int started;
+
+    /** How long a request occupies the members, which serve one at a time. A read of a list takes ten times as long. */
+    Duration requestCost = Duration.ZERO;
+
+    private Duration busyUntil = Duration.ZERO;
 
     /** A member or a client of it, and the context of its application. */
     record Host(SimMembers.SimMember member, LockMember service, LinkedLocks locks, SimulationHolder.Loop loop) {
@@ -101,16 +107,29 @@ final class SpreadCluster {
     }
 
     private Host hostOf(SimMembers.SimMember member, LockMember service, SimulationHolder holder) {
-        CoordinatorLink link = new CoordinatorLink(Principal.ANYBODY, BOUNDS, member::id, Optional.of(new Counting()));
+        CoordinatorLink link =
+                new CoordinatorLink(Principal.ANYBODY, BOUNDS, member::id, Optional.of(new Counting(member.context())));
         member.joined().onSuccess(joined -> link.joined(service, member.membership()));
         return new Host(member, service, new LinkedLocks(holder, link, member.name()), holder.loopOutsideVerticles());
     }
 
     private final class Counting implements CoordinatorLink.Observer {
+        private final SimContext context;
+
+        Counting(SimContext context) {
+            this.context = context;
+        }
+
         @Override
         public <T> Future<T> observe(RequestId request, String op, Supplier<Future<T>> work) {
             requests.merge(op, 1L, Long::sum);
-            return work.get();
+            if (requestCost.isZero() || op.startsWith("lock.renew")) {
+                return work.get();
+            }
+            int weight = List.of("lock.names", "lock.get", "watch.start").contains(op) ? 10 : 1;
+            busyUntil = Collections.max(List.of(busyUntil, scheduler.elapsed())).plus(requestCost.multipliedBy(weight));
+            return Future.future(turn -> context.runAfter(busyUntil.minus(scheduler.elapsed()), turn::complete))
+                    .compose(now -> work.get());
         }
     }
 

@@ -237,8 +237,14 @@ final class Participation {
             if (share.yields(now) && runs.retained() < share.quota()) {
                 return Future.succeededFuture(PartitionShare.YIELD_DELAY);
             }
-            boolean idle = free.isEmpty() && runs.retained() >= share.quota();
-            return Future.succeededFuture(idle ? PollPace.stretched(POLL_INTERVAL, group.size()) : backoff.next());
+            if (runs.retained() < share.quota()) {
+                return Future.succeededFuture(backoff.next());
+            }
+            // In a large group, those that have their share leave the members' time to those that do not.
+            return Future.succeededFuture(
+                    free.isEmpty()
+                            ? PollPace.stretched(POLL_INTERVAL, group.size())
+                            : PollPace.stretched(backoff.next(), group.size()).plus(PollPace.afterEvent(group.size())));
         });
     }
 

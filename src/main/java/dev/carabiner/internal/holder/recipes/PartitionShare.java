@@ -31,6 +31,8 @@ final class PartitionShare {
     /** The maximum number of partitions that a participant requests at once. */
     private static final int BATCH_LIMIT = 128;
 
+    private static final double GOLDEN_RATIO = 1.618_034;
+
     private final int count;
     private final Map<Integer, Long> freeSinceNanos = new HashMap<>();
     private final Map<Integer, Long> failedNanos = new HashMap<>();
@@ -119,7 +121,7 @@ final class PartitionShare {
         }
         // Each participant starts at a different offset, so that few request the same partition.
         List<Integer> candidates = new ArrayList<>(free);
-        Collections.rotate(candidates, -rank * free.size() / participants);
+        Collections.rotate(candidates, -offsetAmong(free.size()));
         candidates.removeIf(partition -> failedNanos.containsKey(partition) || yields(partition, nowNanos));
         if (participants > 1 && isResting(nowNanos)) {
             candidates.removeIf(partition -> !isFreeFor(partition, RETRY_DELAY, nowNanos));
@@ -139,6 +141,13 @@ final class PartitionShare {
         }
         adopted += chosen.size();
         return chosen;
+    }
+
+    /** In a large group, those below their quota have neighbouring ranks. The golden ratio spreads any run of ranks. */
+    private int offsetAmong(int free) {
+        return participants > PollPace.SMALL_GROUP
+                ? (int) (rank * GOLDEN_RATIO % 1 * free)
+                : rank * free / participants;
     }
 
     private boolean yields(int partition, long nowNanos) {

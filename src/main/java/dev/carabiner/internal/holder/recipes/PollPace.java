@@ -8,7 +8,7 @@ import java.time.Duration;
  */
 final class PollPace {
     /** The size up to which a group keeps its usual pauses. */
-    private static final int SMALL_GROUP = 40;
+    static final int SMALL_GROUP = 40;
 
     /** Bounds how long a lost event may hide a change. */
     private static final int STRETCH_LIMIT = 5;
