@@ -10,12 +10,13 @@ import java.util.Optional;
  * usually as a constant. Immutable.
  *
  * <p>A type may be a record, a sealed interface of records, {@code boolean}, {@code int},
- * {@code long}, {@code double}, {@code String}, an enum, {@code UUID}, {@code Instant} or
- * {@code BigDecimal}. A component of a record may also be an {@code Optional}, a {@code List}, or a
+ * {@code long}, {@code double}, {@code String}, an enum, {@code UUID}, {@code Instant},
+ * {@code LocalDate}, {@code OffsetDateTime}, {@code Duration}, {@code byte[]} or {@code BigDecimal}.
+ * A component of a record may also be an {@code Optional}, a {@code List}, a {@code Set}, or a
  * {@code Map} with {@code String} keys. No value is null, except a reply of the type {@code Void}.
  *
  * <p>Values travel as JSON, such as {@code {"type":"Deposit","amount":10}}. Unknown fields are
- * ignored. So a record can gain an {@code Optional} component during a rolling deployment.
+ * ignored. So use a new {@code Optional} component only once all hosts know it.
  *
  * @param <M> the type of the messages
  * @param <R> the type of the replies

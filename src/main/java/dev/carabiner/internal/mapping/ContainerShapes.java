@@ -5,13 +5,15 @@ import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** The shapes of {@code Optional}, {@code List} and {@code Map}. What they read cannot be changed. */
+/** The shapes of {@code Optional}, {@code List}, {@code Set} and {@code Map}. What they read cannot be changed. */
 final class ContainerShapes {
     private ContainerShapes() {}
 
@@ -52,6 +54,26 @@ final class ContainerShapes {
                 }
             }
             return converted;
+        }
+    }
+
+    record OfSet(OfList items) implements Shape {
+        @Override
+        public Object write(@Nullable Object value, int depth) {
+            Set<?> given = Shape.as(Set.class, value, "a set");
+            return items.write(new ArrayList<>(given), depth);
+        }
+
+        @Override
+        public Object read(@Nullable Object json, int depth) {
+            Set<Object> read = new LinkedHashSet<>();
+            for (Object item : (List<?>) items.read(json, depth)) {
+                if (!read.add(item)) {
+                    throw Misfit.because("a duplicate", "each item of a set once")
+                            .atIndex(read.size());
+                }
+            }
+            return Collections.unmodifiableSet(read);
         }
     }
 

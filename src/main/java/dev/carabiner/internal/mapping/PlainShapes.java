@@ -3,14 +3,20 @@ package dev.carabiner.internal.mapping;
 import dev.carabiner.internal.protocol.EntityArgs;
 import dev.carabiner.internal.protocol.WholeNumber;
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.OffsetDateTime;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The shapes of values that contain no others. */
@@ -31,10 +37,11 @@ final class PlainShapes {
     /** Bounds the digits and the exponent of a decimal: arithmetic with 1e999999999 takes minutes. */
     private static final int DECIMAL_LIMIT = 1_000;
 
+    private static final Pattern DIGITS = Pattern.compile("-?[0-9]{1,19}");
+
     private static final Shape BOOLEAN = same("true or false", json -> json instanceof Boolean ? json : null);
     private static final Shape LONG =
-            same("an integer, " + Long.MIN_VALUE + " to " + Long.MAX_VALUE, json -> WholeNumber.of(json)
-                    .orElse(null));
+            same("an integer, " + Long.MIN_VALUE + " to " + Long.MAX_VALUE, PlainShapes::whole);
     private static final Shape INT =
             same("an integer, " + Integer.MIN_VALUE + " to " + Integer.MAX_VALUE, json -> WholeNumber.of(json)
                     .filter(number -> number == number.intValue())
@@ -58,6 +65,15 @@ final class PlainShapes {
             Map.entry(String.class, same("a string of valid Unicode", PlainShapes::string)),
             Map.entry(UUID.class, text("a UUID", PlainShapes::uuid)),
             Map.entry(Instant.class, text("a time such as 2026-01-31T12:00:00Z", Instant::parse)),
+            Map.entry(LocalDate.class, text("a date such as 2026-01-31", LocalDate::parse)),
+            Map.entry(OffsetDateTime.class, text("a time such as 2026-01-31T12:00:00+01:00", OffsetDateTime::parse)),
+            Map.entry(Duration.class, text("a duration such as PT1M30S", Duration::parse)),
+            Map.entry(
+                    byte[].class,
+                    text(
+                            "base64",
+                            bytes -> Base64.getEncoder().encodeToString((byte[]) bytes),
+                            Base64.getDecoder()::decode)),
             Map.entry(
                     BigDecimal.class,
                     text(
@@ -98,7 +114,12 @@ final class PlainShapes {
     }
 
     private static Shape text(String expected, Function<String, @Nullable Object> parse) {
-        return new Plain(expected, Object::toString, json -> {
+        return text(expected, Object::toString, parse);
+    }
+
+    private static Shape text(
+            String expected, Function<Object, @Nullable Object> print, Function<String, @Nullable Object> parse) {
+        return new Plain(expected, print, json -> {
             try {
                 return json instanceof String text ? parse.apply(text) : null;
             } catch (IllegalArgumentException | DateTimeException malformed) {
@@ -114,6 +135,13 @@ final class PlainShapes {
                 "one of " + byName.keySet(),
                 value -> ((Enum<?>) value).name(),
                 json -> json instanceof String ? byName.get(json) : null);
+    }
+
+    /** Many languages keep a 64-bit integer in a string. */
+    private static @Nullable Object whole(Object json) {
+        return WholeNumber.of(
+                        json instanceof String text && DIGITS.matcher(text).matches() ? new BigInteger(text) : json)
+                .orElse(null);
     }
 
     /** An unpaired surrogate has no form in UTF-8, so another member would read another text. */

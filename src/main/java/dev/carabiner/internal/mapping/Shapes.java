@@ -12,13 +12,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Walks a type once, and builds its shape. */
 final class Shapes {
     private static final String CARRIED = "boolean, int, long, double, String, an enum, UUID, Instant, BigDecimal,"
-            + " Optional, List, Map with String keys, a record, or a sealed interface of records";
+            + " LocalDate, OffsetDateTime, Duration, byte[],"
+            + " Optional, List, Set, Map with String keys, a record, or a sealed interface of records";
 
     private final Predicate<Class<?>> knownCases;
     private final Map<Class<?>, RecordShape> records = new HashMap<>();
@@ -48,6 +50,9 @@ final class Shapes {
         Type[] arguments = type.getActualTypeArguments();
         if (type.getRawType() == List.class) {
             return new ContainerShapes.OfList(of(arguments[0], where));
+        }
+        if (type.getRawType() == Set.class) {
+            return new ContainerShapes.OfSet(new ContainerShapes.OfList(of(arguments[0], where)));
         }
         if (type.getRawType() == Map.class && arguments[0] == String.class) {
             return new ContainerShapes.OfMap(of(arguments[1], where));

@@ -63,7 +63,7 @@ final class JsonMappingTest {
             {}                                                 | message.type
             {'type':'java.util.ArrayList'}                     | message.type
             {'type':'Deposit'}                                 | message.amount
-            {'type':'Deposit','amount':'10'}                   | message.amount
+            {'type':'Deposit','amount':'1x'}                   | message.amount
             {'type':'Deposit','amount':1.5}                    | message.amount
             {'type':'Deposit','amount':99999999999999999999}   | message.amount
             {'type':'Deposit','amount':-1}                     | message
@@ -114,13 +114,13 @@ final class JsonMappingTest {
 
         assertThatThrownBy(() -> open.read(json("{'type':'Batch','all':[{'type':'Ping'}],'fees':{}}")))
                 .hasMessageStartingWith("message.all[0].type: ")
-                .hasMessageEndingWith("(expected: one of [Deposit, Batch, Plain])");
+                .hasMessageEndingWith("(expected: one of [Deposit, Batch, Plain, Rich])");
     }
 
     @Test
     void typeThatCannotBeCarried_isRefusedWithItsComponent() {
         record Loose(Object anything) {}
-        record Unordered(List<Set<String>> tags) {}
+        record Unordered(List<Collection<String>> tags) {}
         record ByTime(Map<Instant, BigDecimal> prices) {}
         record Twice(Optional<Optional<String>> maybe) {}
         record Generic<T>(T value) {}
@@ -140,4 +140,14 @@ final class JsonMappingTest {
     private sealed interface Typed permits Named {}
 
     private record Named(String type) implements Typed {}
+
+    @Test
+    void long_inAString_isReadExactlyOrRefused() {
+        JsonMapping<Long> longs = JsonMapping.of("message", Long.class);
+
+        assertThat(longs.read("-1234567890123456789")).isEqualTo(-1234567890123456789L);
+        for (String wrong : List.of("9223372036854775808", "1.5", "", " 1")) {
+            assertThatThrownBy(() -> longs.read(wrong)).hasMessageContaining("an integer");
+        }
+    }
 }
