@@ -18,6 +18,14 @@ public interface EntityContext {
     long token();
 
     /**
+     * Whether this host still holds the lease of the instance's partition. If it is false in {@code close},
+     * another instance may be running, so write nothing. If it is true, still send the {@link #token}.
+     */
+    default boolean isHeld() {
+        return true;
+    }
+
+    /**
      * Who has sent the message that is being handled: the subject that the gateway authenticated,
      * which is empty text without authentication. Empty for a member's own code, and outside a handler.
      */

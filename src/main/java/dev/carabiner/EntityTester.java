@@ -23,16 +23,27 @@ public final class EntityTester<M, R> {
 
     private final LoneHost<M, R> host;
 
-    private EntityTester(EntityType<M, R> type, Function<EntityContext, Future<? extends TypedEntity<M, R>>> factory) {
+    private EntityTester(
+            EntityType<M, R> type,
+            EntityOptions options,
+            Function<EntityContext, Future<? extends TypedEntity<M, R>>> factory) {
         this.type = type;
 
-        this.host = new LoneHost<>(type.name(), factory);
+        this.host = new LoneHost<>(type.name(), options, factory);
     }
 
     /** Hosts entities with the {@link EntityOptions#defaults}, under the token 1. */
     public static <M, R> EntityTester<M, R> of(
             EntityType<M, R> type, Function<EntityContext, Future<? extends TypedEntity<M, R>>> factory) {
-        return new EntityTester<>(type, factory);
+        return of(type, EntityOptions.defaults(), factory);
+    }
+
+    /** The same, with the idle time and bounds of these options. All keys share one partition, whose lease never expires. */
+    public static <M, R> EntityTester<M, R> of(
+            EntityType<M, R> type,
+            EntityOptions options,
+            Function<EntityContext, Future<? extends TypedEntity<M, R>>> factory) {
+        return new EntityTester<>(type, options, factory);
     }
 
     /** Sends a message as a member does. Fails as {@link TypedEntities#request} does. */

@@ -11,8 +11,8 @@ public final class KeyedException extends RuntimeException {
     /** What the sender knows about the message. */
     public enum Reason {
         /**
-         * The message was certainly not delivered, and the sender may send it again. The key is
-         * changing owner, or its owner is overloaded or has no consumer for the address.
+         * The message was certainly not delivered, because the key is changing owner, its owner is overloaded or has no
+         * consumer, or a gateway has refused it. {@link #isRetryable} tells whether to send it again.
          */
         UNAVAILABLE,
         /**
@@ -45,10 +45,24 @@ public final class KeyedException extends RuntimeException {
         return reason;
     }
 
+    /** Whether the handler has refused the message, as with an {@link EntityRefusal}. The text is the handler's. */
+    public boolean isRefusal() {
+        return reason == Reason.HANDLER && failureCode == ErrorCode.CONFLICT.status();
+    }
+
+    /**
+     * Whether the message was certainly not delivered, and the cluster may take it later. Retry with
+     * back-off, through a client or member that is still open.
+     */
+    public boolean isRetryable() {
+        return reason == Reason.UNAVAILABLE
+                && (failureCode == ErrorCode.UNAVAILABLE.status() || failureCode == ErrorCode.TOO_MANY.status());
+    }
+
     /**
      * The code that the handler passed to {@link KeyedMessage#fail}, 500 if it threw, or 413 if its
      * reply exceeded 8 MiB. For the other reasons 503 ({@code UNAVAILABLE}), 408 ({@code TIMEOUT})
-     * or 413 ({@code TOO_LARGE}).
+     * or 413 ({@code TOO_LARGE}). At a client, {@code UNAVAILABLE} may also have 400, 401, 403 or 429.
      */
     public int failureCode() {
         return failureCode;

@@ -86,7 +86,9 @@ final class EntityAccessIT {
         TypedEntities<String, String> callers = client.entities(CALLERS);
 
         assertThat(await(callers.request("alice", "who"))).isEqualTo("alice");
-        assertThat(failureOf(callers.request("bob", "who"))).hasFieldOrPropertyWithValue("failureCode", 403);
+        assertThat(failureOf(callers.request("bob", "who")))
+                .hasFieldOrPropertyWithValue("failureCode", 403)
+                .hasFieldOrPropertyWithValue("retryable", false);
         await(client.close());
     }
 
@@ -122,6 +124,7 @@ final class EntityAccessIT {
         awaitUntil("the last is refused", () -> flood.get(flood.size() - 1).isComplete());
 
         assertThat(flood.get(flood.size() - 1).cause()).hasFieldOrPropertyWithValue("failureCode", 429);
+        assertThat(await(client.entities(CALLERS).request("alice", "who"))).isEqualTo("alice");
         await(lease.renew());
         await(lease.release());
         END_OF_THE_WAIT.complete("done");

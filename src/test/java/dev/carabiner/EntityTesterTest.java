@@ -13,8 +13,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests the life of typed entities, and with it the tester. */
@@ -166,7 +168,7 @@ final class EntityTesterTest {
 
         slowLoad.complete();
 
-        assertFails(expired, 503, "time");
+        assertFails(expired, 408, "time");
         assertThat(story).containsExactly("load", "load", "second");
     }
 
@@ -229,5 +231,41 @@ final class EntityTesterTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Counter.type("a/b").openToClients(Counter.Open.class))
                 .withMessageStartingWith("name: a/b");
+    }
+
+    @Test
+    void refusal_inAWrapper_staysARefusal() {
+        EntityTester<String, Void> tester = plain(context -> {
+            story.add("load " + context.isHeld());
+            return message -> Future.failedFuture(new CompletionException(new EntityRefusal("no")));
+        });
+
+        assertFails(tester.request("a", ""), 409, "no");
+        assertThat(tester.request("a", "").cause())
+                .hasFieldOrPropertyWithValue("refusal", true)
+                .hasFieldOrPropertyWithValue("retryable", false);
+        assertThat(story).containsExactly("load true");
+    }
+
+    @Test
+    void options_applyToIdleTimeAndMailboxes_andAHungHandlerTimesOthersOut() {
+        EntityTester<String, Void> tester = EntityTester.of(
+                PLAIN,
+                EntityOptions.defaults().withIdleTime(Duration.ofHours(1)).withMaxWaiting(10),
+                context -> {
+                    context.after(Duration.ofMinutes(15), () -> Future.succeededFuture(story.add(context.key())));
+                    return Future.succeededFuture(message -> message.isEmpty()
+                            ? Future.succeededFuture()
+                            : Promise.<Void>promise().future());
+                });
+        List<Future<Void>> hung =
+                Stream.generate(() -> tester.request("a", "hang")).limit(20).toList();
+        assertThat(hung.get(19).cause()).hasFieldOrPropertyWithValue("retryable", true);
+        assertThat(tester.request("b", "").succeeded()).isTrue();
+
+        tester.advance(Duration.ofMinutes(16));
+
+        assertThat(hung.get(1).cause()).hasFieldOrPropertyWithValue("reason", KeyedException.Reason.TIMEOUT);
+        assertThat(story).containsExactly("b");
     }
 }

@@ -8,17 +8,22 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.internal.vertx.Contexts;
 import io.vertx.core.Context;
+import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.json.JsonObject;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -39,6 +44,7 @@ final class TroubledEntitiesIT {
     private final ThreeMembers cluster;
     private final String name = UUID.randomUUID().toString();
     private final Entities sender;
+    private final Promise<Integer> turnsBeforeATimer = Promise.promise();
     private final List<Entities> hosts = new CopyOnWriteArrayList<>();
 
     TroubledEntitiesIT(ThreeMembers cluster) {
@@ -282,5 +288,57 @@ final class TroubledEntitiesIT {
         host(1, ONE, key -> message -> Future.succeededFuture("next host"));
 
         assertThat(await(sender.request("key", 1, SOON)).body()).isEqualTo("next host");
+    }
+
+    @Test
+    void handler_thatBlocksItsWorker_isNamed() throws Exception {
+        CompletableFuture<Void> unblocked = new CompletableFuture<>();
+        Carabiner member = cluster.member(0);
+        String worker = await(member.vertx()
+                .deployVerticle(
+                        context -> member.keyed()
+                                .entities(
+                                        name,
+                                        ONE,
+                                        (key, lease) -> Future.succeededFuture(
+                                                message -> Future.succeededFuture(unblocked.join())))
+                                .ready(),
+                        new DeploymentOptions().setThreadingModel(ThreadingModel.WORKER)));
+        try (Warnings warnings = Warnings.open()) {
+            var unused = sender.request("stuck", "", SOON);
+            TestCluster.awaitUntil(
+                    "the warning", () -> !warnings.with("key \"stuck\"; the thread of its type is blocked")
+                            .isEmpty());
+        } finally {
+            unblocked.complete(null);
+            await(member.vertx().undeploy(worker));
+        }
+    }
+
+    @Test
+    void timer_thatRepeatsWithoutDelay_letsOtherTimersIn() {
+        TypedEntities<String, Integer> host = cluster.member(0)
+                .keyed()
+                .entities(
+                        EntityType.of(name, String.class, Integer.class),
+                        ONE,
+                        context -> Future.succeededFuture(
+                                message -> spin(context, new AtomicInteger()).map(0)));
+        assertThat(await(host.request("key", ""))).isZero();
+
+        assertThat(await(turnsBeforeATimer.future())).isLessThan(10);
+        await(host.close());
+    }
+
+    private Future<?> spin(EntityContext context, AtomicInteger turns) {
+        if (turns.getAndIncrement() == 0) {
+            var unused = Vertx.currentContext()
+                    .owner()
+                    .timer(1, TimeUnit.NANOSECONDS)
+                    .onComplete(due -> turnsBeforeATimer.complete(turns.get()));
+        }
+        return turnsBeforeATimer.future().isComplete()
+                ? Future.succeededFuture()
+                : Future.succeededFuture(context.after(Duration.ZERO, () -> spin(context, turns)));
     }
 }

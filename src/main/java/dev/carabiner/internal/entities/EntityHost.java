@@ -70,7 +70,12 @@ public final class EntityHost implements PartitionHandler {
     }
 
     public boolean hasHungStep() {
-        return pool.hasHungStep();
+        return pool.steps.anyHangs();
+    }
+
+    /** Call this every second, from a thread that entities cannot block. */
+    public void reportIfBlocked() {
+        pool.steps.reportIfBlocked();
     }
 
     public Openings openings(boolean forThisMember) {

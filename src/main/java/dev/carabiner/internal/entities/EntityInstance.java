@@ -1,10 +1,8 @@
 package dev.carabiner.internal.entities;
 
 import dev.carabiner.Entity;
-import dev.carabiner.EntityRefusal;
 import dev.carabiner.Lease;
 import dev.carabiner.internal.base.timing.UserCode;
-import dev.carabiner.internal.base.trouble.TroubleLog;
 import dev.carabiner.internal.protocol.BadRequests;
 import io.vertx.core.Future;
 import java.util.ArrayDeque;
@@ -73,6 +71,10 @@ final class EntityInstance {
         wake();
     }
 
+    int mailboxSize() {
+        return mailbox == null ? 0 : mailbox.size();
+    }
+
     String key() {
         return key;
     }
@@ -125,19 +127,12 @@ final class EntityInstance {
         return Optional.ofNullable(step);
     }
 
-    boolean isHung(long nowNanos) {
-        return step != null && nowNanos - step.beganNanos >= TroubleLog.HUNG_TIMEOUT.toNanos();
+    String describe() {
+        return partition.lease.lock() + ", key \"" + BadRequests.printable(key) + '"';
     }
 
-    void reportHung() {
-        if (step != null && step.markReported()) {
-            warn("an entity has not finished its " + step.kind.label() + " after 30 s", null);
-        }
-    }
-
-    private void warn(String what, @Nullable Throwable cause) {
-        String subject = partition.lease.lock() + ", key \"" + BadRequests.printable(key) + '"';
-        pool.log.warn(what + ", in partition {}", subject, cause);
+    void warn(String what, @Nullable Throwable cause) {
+        pool.log.warn(what + ", in partition {}", describe(), cause);
     }
 
     private void enqueue(Mail mail) {
@@ -244,7 +239,7 @@ final class EntityInstance {
     }
 
     private void failLoad(Future<Entity> loading) {
-        if (loading.cause() instanceof EntityRefusal) {
+        if (EntityFailures.isRefusal(loading.cause())) {
             takeOut(EntityMessage.class, all -> true).forEach(message -> message.answer(loading));
         } else {
             Object cause = loading.failed() ? loading.cause() : "the factory gave null (expected: an Entity)";
@@ -315,21 +310,20 @@ final class EntityInstance {
         if (step.succeeded()) {
             return EntityObserver.Outcome.OK;
         }
-        return step.cause() instanceof EntityRefusal ? EntityObserver.Outcome.REFUSED : EntityObserver.Outcome.FAILED;
+        return EntityFailures.isRefusal(step.cause()) ? EntityObserver.Outcome.REFUSED : EntityObserver.Outcome.FAILED;
     }
 
     /** Runs code of the entity, passes on its outcome, and goes on with the next step. */
     private <T> void takeStep(Step.Kind kind, Supplier<Future<T>> code, Consumer<Future<T>> then) {
         Step begun = new Step(kind, depth, pool.ports.ticker().nanoTime(), pool.rooms);
         step = begun;
-        pool.stepBegan(this);
-        Future<T> outcome = pool.ports.steps().run(begun, code);
+        Future<T> outcome = pool.steps.begin(begun, this, code);
         Runnable end = () -> {
             long now = pool.ports.ticker().nanoTime();
             idleSinceNanos = kind == Step.Kind.TIMER ? idleSinceNanos : now;
             step = null;
             begun.end();
-            pool.stepEnded(this);
+            pool.steps.end(begun);
             pool.ports.observer().stepEnded(kind, outcomeOf(outcome), now - begun.beganNanos);
             then.accept(outcome);
             goOn();

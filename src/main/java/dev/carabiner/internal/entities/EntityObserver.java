@@ -26,7 +26,7 @@ public interface EntityObserver {
         public static final Levels EMPTY = new Levels(0, 0, 0, OptionalLong.empty());
     }
 
-    /** Observes one host, on its context. */
+    /** Observes one host, on its context. While that is blocked, another thread gives the levels. */
     interface Host {
         Host NONE = new Host() {};
 

@@ -6,7 +6,6 @@ import dev.carabiner.internal.ports.Timers;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
@@ -25,12 +24,10 @@ final class InstancePool {
     final EntityHost.Ports ports;
     final Rooms rooms;
     final TroubleLog log;
+    final OpenSteps steps;
     private final int maxWaiting;
     private final long idleNanos;
     private final Set<EntityInstance> withMail = new LinkedHashSet<>();
-
-    /** Those with a step in progress, the oldest step first. */
-    private final Set<EntityInstance> inStep = new LinkedHashSet<>();
 
     private int waiting;
     private int partitions;
@@ -43,6 +40,7 @@ final class InstancePool {
         this.ports = ports;
         this.rooms = new Rooms(options.maxInstances());
         this.log = new TroubleLog(ports.timers());
+        this.steps = new OpenSteps(ports, log);
         this.maxWaiting = options.maxWaiting();
         this.idleNanos = TimeUnit.NANOSECONDS.convert(options.idleTime());
         this.closedForStopNanos = ports.ticker().nanoTime();
@@ -50,10 +48,11 @@ final class InstancePool {
 
     /** Counts a message that has to wait, or refuses it. */
     boolean admits(EntityInstance instance, EntityMessage message) {
-        if (waiting >= maxWaiting) {
+        if (waiting >= maxWaiting || instance.mailboxSize() >= maxWaiting - maxWaiting / 10) {
             message.fail(
                     EntityMessage.Failure.REFUSED,
-                    "messages that wait at the host: " + waiting + " (expected: fewer than maxWaiting)");
+                    "messages that wait at the host: " + waiting
+                            + " (expected: fewer than maxWaiting, and than nine tenths of it for one key)");
             return false;
         }
         added(instance);
@@ -79,11 +78,7 @@ final class InstancePool {
     }
 
     private void publishLevels() {
-        OptionalLong oldest = inStep.stream()
-                .flatMap(instance -> instance.step().stream())
-                .mapToLong(step -> step.beganNanos)
-                .findFirst();
-        ports.observer().levels(new EntityObserver.Levels(rooms.occupied(), partitions, waiting, oldest));
+        steps.publish(rooms.occupied(), partitions, waiting);
     }
 
     void taken(EntityInstance instance, int messages, int left) {
@@ -91,19 +86,6 @@ final class InstancePool {
         if (left == 0) {
             withMail.remove(instance);
         }
-    }
-
-    void stepBegan(EntityInstance instance) {
-        inStep.add(instance);
-    }
-
-    void stepEnded(EntityInstance instance) {
-        inStep.remove(instance);
-    }
-
-    boolean hasHungStep() {
-        return !inStep.isEmpty()
-                && inStep.iterator().next().isHung(ports.ticker().nanoTime());
     }
 
     private void sweepAfter(Duration delay) {
@@ -124,7 +106,7 @@ final class InstancePool {
                 .forEach(instance -> instance.failWaiting(
                         message -> now - message.deadlineNanos() >= 0, EntityMessage.Failure.REFUSED, EXPIRED));
         rooms.sweep();
-        inStep.stream().takeWhile(instance -> instance.isHung(now)).forEach(EntityInstance::reportHung);
+        steps.reportHung();
         publishLevels();
         sweeping = false;
         if (waiting > 0 || rooms.occupied() > 0) {

@@ -16,6 +16,7 @@ import dev.carabiner.internal.entities.EntitySender;
 import dev.carabiner.internal.entities.InstanceScope;
 import dev.carabiner.internal.entities.Openings;
 import dev.carabiner.internal.entities.Step;
+import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.protocol.EntityArgs;
 import dev.carabiner.internal.vertx.ContextTimers;
 import dev.carabiner.internal.vertx.Contexts;
@@ -31,7 +32,9 @@ import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.ReplyException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -113,6 +116,7 @@ public final class EntityMessaging implements Entities {
             Function<PartitionHandler, Partitions> join) {
         Context context = messaging.context();
         LastLevels levels = new LastLevels(messaging.entityObserver().of(name), ofClients.isPresent());
+        Timers timers = new ContextTimers(context);
         EntityHost host = new EntityHost(
                 options,
                 new EntityHost.Ports(
@@ -121,7 +125,9 @@ public final class EntityMessaging implements Entities {
                         StepContexts.of(context),
                         elsewhere -> refuseIfLastHost(context, elsewhere),
                         levels,
-                        new ContextTimers(context),
+                        // Without a delay, a timer that sets itself again would keep the event loop from its sockets
+                        // and other timers.
+                        (delay, task) -> timers.after(Collections.max(List.of(delay, Timers.NEXT_ITERATION)), task),
                         new SystemTicker()));
         // Freed in reverse, because the next host on this member begins with the first.
         Deque<Runnable> frees = new ArrayDeque<>();
@@ -131,6 +137,7 @@ public final class EntityMessaging implements Entities {
         ofClients.ifPresent(reader -> listen.accept(EntityAddresses.forClients(name), reader));
         frees.push(member.listen(EntityAddresses.forLevels(name), levels::answer));
 
+        frees.push(messaging.everySecond(host::reportIfBlocked));
         Runnable freeAddress = () -> frees.forEach(Runnable::run);
         // A thread outside Vert.x may get another context at each call.
         Hosting begun = new Hosting(context, host, Contexts.call(context, () -> join.apply(host)), freeAddress);

@@ -6,7 +6,6 @@ import dev.carabiner.internal.base.text.OwnJson;
 import dev.carabiner.internal.entities.EntityFailures;
 import dev.carabiner.internal.protocol.BadRequests;
 import dev.carabiner.internal.protocol.EntityArgs;
-import dev.carabiner.internal.protocol.LockFailures;
 import dev.carabiner.internal.vertx.CallerPromise;
 import dev.carabiner.internal.vertx.ContextTimers;
 import dev.carabiner.internal.vertx.Contexts;
@@ -27,8 +26,6 @@ import java.util.Map;
  * flood of messages delays no renewal. Each future completes on the context of its caller.
  */
 public final class EntityRequests {
-    private static final int IN_FLIGHT_LIMIT = 10_000;
-    private static final int BYTE_LIMIT = 32 << 20;
 
     /** Callers choose the names, so the member forgets the routes of those that are not used. */
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(10);
@@ -40,8 +37,7 @@ public final class EntityRequests {
 
     // Owned by that context.
     private final Map<String, Name> names = new HashMap<>();
-    private int inFlight;
-    private long bytesInFlight;
+    private final RequestShares shares = new RequestShares();
 
     /** The entities of one name, while clients send to them. */
     private static final class Name {
@@ -65,7 +61,8 @@ public final class EntityRequests {
 
     /** Returns the result of {@code entity.request}. Never sends a message that may have arrived again. */
     public Future<JsonObject> request(EntityArgs args, String caller) {
-        return CallerPromise.call(vertx, context, () -> send(args, new ClientMessage(caller, args.message()).encode()));
+        return CallerPromise.call(
+                vertx, context, () -> send(args, caller, new ClientMessage(caller, args.message()).encode()));
     }
 
     /** Returns the result of {@code entity.hosts}. */
@@ -74,17 +71,12 @@ public final class EntityRequests {
                 .map(hosts -> JsonObject.of("entity", entity, "hosts", new JsonArray(hosts))));
     }
 
-    private Future<JsonObject> send(EntityArgs args, Buffer message) {
-        if (inFlight >= IN_FLIGHT_LIMIT || bytesInFlight >= BYTE_LIMIT) {
-            throw LockFailures.saturated("messages for entities at this member: " + inFlight + " of " + bytesInFlight
-                    + " bytes (expected: below " + IN_FLIGHT_LIMIT + ", and " + BYTE_LIMIT + " bytes)");
-        }
+    private Future<JsonObject> send(EntityArgs args, String caller, Buffer message) {
+        Runnable giveBack = shares.take(caller, args.entity(), args.key(), message.length());
         Name known = names.get(args.entity());
         Name name = known == null ? begin(args.entity()) : known;
         name.used = true;
         name.inFlight++;
-        inFlight++;
-        bytesInFlight += message.length();
         DeliveryOptions delivery =
                 new DeliveryOptions().setSendTimeout(args.maxWait().toMillis());
         String key = args.key(); // Retain no parsed JSON, which can take twenty times the memory of its text.
@@ -95,8 +87,7 @@ public final class EntityRequests {
                 .map(reply -> OwnJson.object((Buffer) reply.body()))
                 .andThen(outcome -> {
                     name.inFlight--;
-                    inFlight--;
-                    bytesInFlight -= message.length();
+                    giveBack.run();
                 });
     }
 

@@ -43,6 +43,7 @@ public final class KeyedMessaging {
     private final Vertx vertx;
     private final SharedRing ring;
     private final KeyedMember member;
+    private final Context watchdog;
     private final EntityObserver entityObserver;
     /**
      * The contexts that send for threads outside of Vert.x, by the event loop that Vert.x gives to
@@ -51,7 +52,14 @@ public final class KeyedMessaging {
     private final Map<Object, Context> outside = new ConcurrentHashMap<>();
 
     /** @param bus carries messages to other members; this object takes all that arrive on it */
-    public KeyedMessaging(Vertx vertx, String memberId, SharedRing ring, BulkBus bus, EntityObserver entityObserver) {
+    public KeyedMessaging(
+            Vertx vertx,
+            String memberId,
+            SharedRing ring,
+            BulkBus bus,
+            EntityObserver entityObserver,
+            Context watchdog) {
+        this.watchdog = watchdog;
         this.vertx = vertx;
         this.entityObserver = entityObserver;
         this.ring = ring;
@@ -244,5 +252,11 @@ public final class KeyedMessaging {
      */
     public Runnable onRingChange(Runnable listener) {
         return ring.onChange(view -> listener.run());
+    }
+
+    /** Repeats a task on a context that the application cannot block. Returns what ends that. */
+    Runnable everySecond(Runnable task) {
+        long timer = Contexts.setPeriodic(watchdog, 1_000, tick -> task.run());
+        return () -> watchdog.owner().cancelTimer(timer);
     }
 }

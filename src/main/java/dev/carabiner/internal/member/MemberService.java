@@ -276,8 +276,8 @@ public final class MemberService {
                         leave,
                         new MemberHealth(memberId, cluster::raftStatus, ring, new SystemTicker()));
                 // Before this member stands in the ring, since others send to it from then on.
-                KeyedMessaging messaging =
-                        new KeyedMessaging(vertx, memberId, ring, new MeshBulkBus(cluster.mesh()), entityObserver);
+                KeyedMessaging messaging = new KeyedMessaging(
+                        vertx, memberId, ring, new MeshBulkBus(cluster.mesh()), entityObserver, locks.coordination());
                 Context listenerContext = Contexts.create(vertx);
                 Runnable forget = cluster.registers()
                         .onChange(() -> listenerContext.runOnContext(now -> membership.membersChanged()));

@@ -47,10 +47,11 @@ public final class LoneHost<M, R> implements Step.Runner {
     private long token;
     private boolean moving;
 
-    public LoneHost(String name, Function<EntityContext, Future<? extends TypedEntity<M, R>>> factory) {
+    public LoneHost(
+            String name, EntityOptions options, Function<EntityContext, Future<? extends TypedEntity<M, R>>> factory) {
         this.name = name;
         this.host = new EntityHost(
-                EntityOptions.defaults().withPartitions(1),
+                options.withPartitions(1),
                 new EntityHost.Ports(
                         TypedInstance.factory(factory),
                         loop::execute,
@@ -125,8 +126,6 @@ public final class LoneHost<M, R> implements Step.Runner {
         private final Promise<Object> reply;
         private final long deadlineNanos = loop.nanoTime() + EntityArgs.DEFAULT_WAIT.toNanos();
 
-        private boolean delivered;
-
         Call(String key, Function<Entity, Future<Object>> delivery, Promise<Object> reply) {
             this.key = key;
             this.delivery = delivery;
@@ -134,11 +133,11 @@ public final class LoneHost<M, R> implements Step.Runner {
         }
 
         void timeOut() {
-            if (delivered) {
+            if (!held.remove(this)) { // A sender does not know whether the host has begun the message.
                 reply.tryFail(new KeyedException(
                         KeyedException.Reason.TIMEOUT, ErrorCode.TIMEOUT.status(), "the entity did not reply in time"));
             } else {
-                fail(Failure.REFUSED, "the entity did not take the message in time");
+                fail(Failure.REFUSED, "no host took the message in time");
             }
         }
 
@@ -165,7 +164,6 @@ public final class LoneHost<M, R> implements Step.Runner {
 
         @Override
         public Future<Object> deliverTo(Entity entity) {
-            delivered = true;
             return delivery.apply(entity);
         }
 

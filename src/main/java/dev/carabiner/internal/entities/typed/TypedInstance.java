@@ -2,12 +2,12 @@ package dev.carabiner.internal.entities.typed;
 
 import dev.carabiner.Entity;
 import dev.carabiner.EntityContext;
-import dev.carabiner.EntityRefusal;
 import dev.carabiner.KeyedMessage;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.Registration;
 import dev.carabiner.TypedEntity;
 import dev.carabiner.internal.base.timing.UserCode;
+import dev.carabiner.internal.entities.EntityFailures;
 import dev.carabiner.internal.entities.InstanceScope;
 import dev.carabiner.internal.mapping.TypedMessages;
 import io.vertx.core.Future;
@@ -87,7 +87,7 @@ public final class TypedInstance<M, R> implements Entity {
         Future<Object> ending(Future<Object> step) {
             return step.andThen(outcome -> {
                 caller = Optional.empty();
-                if (outcome.failed() && !(outcome.cause() instanceof EntityRefusal)) {
+                if (outcome.failed() && !EntityFailures.isRefusal(outcome.cause())) {
                     end();
                 }
             });
@@ -101,6 +101,11 @@ public final class TypedInstance<M, R> implements Entity {
         @Override
         public long token() {
             return scope.lease().token();
+        }
+
+        @Override
+        public boolean isHeld() {
+            return scope.lease().isHeld();
         }
 
         @Override

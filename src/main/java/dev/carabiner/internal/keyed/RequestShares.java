@@ -1,0 +1,54 @@
+package dev.carabiner.internal.keyed;
+
+import dev.carabiner.internal.protocol.LockFailures;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Divides a member's room for requests to entities by dynamic thresholds: each party may hold a
+ * multiple of what is still free. So one alone gets most of the room, and leaves some for a
+ * newcomer. Rivals approach equal shares as their requests end. Pure.
+ */
+final class RequestShares {
+    private static final int BYTE_LIMIT = 32 << 20;
+
+    /** What each request counts for at least, so that there are no more than 10,000. */
+    private static final int LEAST_BYTES = BYTE_LIMIT / 10_000;
+
+    private final Map<Party, Long> held = new HashMap<>();
+    private long free = BYTE_LIMIT;
+
+    /** A narrower party has a smaller factor, and so leaves room within the wider one. */
+    private record Party(String what, int factor, List<String> names) {}
+
+    /**
+     * Takes room for a request, and returns what gives it back.
+     *
+     * @throws OperationFailure {@code too_many}
+     */
+    Runnable take(String subject, String entity, String key, int bytes) {
+        List<Party> parties = List.of(
+                new Party("from this subject to this key", 3, List.of(subject, entity, key)),
+                new Party("from this subject to this type", 5, List.of(subject, entity)),
+                new Party("from this subject", 9, List.of(subject)),
+                new Party("to this type", 49, List.of(entity)));
+        for (Party party : parties) {
+            if (held.getOrDefault(party, 0L) >= party.factor() * free) {
+                throw LockFailures.saturated("messages for entities at this member: too many " + party.what()
+                        + " (expected: fewer in flight)");
+            }
+        }
+        long cost = Math.max(bytes, LEAST_BYTES);
+        add(parties, cost);
+        return () -> add(parties, -cost);
+    }
+
+    private void add(List<Party> parties, long bytes) {
+        free -= bytes;
+        for (Party party : parties) {
+            held.merge(party, bytes, Long::sum);
+            held.remove(party, 0L);
+        }
+    }
+}

@@ -1,0 +1,33 @@
+package dev.carabiner.internal.keyed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+final class RequestSharesTest {
+    private final RequestShares shares = new RequestShares();
+    private final List<Runnable> taken = new ArrayList<>();
+
+    private int flood(IntFunction<Runnable> request) {
+        int before = taken.size();
+        assertThatThrownBy(() -> IntStream.range(0, 11_000).mapToObj(request).forEach(taken::add))
+                .hasMessageContaining("too many");
+        return taken.size() - before;
+    }
+
+    @Test
+    void flood_ofOneParty_takesMostOfTheRoom_andLeavesSomeToTheNext() {
+        assertThat(flood(i -> shares.take("a", "slow", "key", 10))).isBetween(7_400, 7_600);
+        assertThat(flood(i -> shares.take("a", "slow", "key" + i, 10))).isGreaterThan(500);
+        assertThat(flood(i -> shares.take("b" + i, "slow", "key", 10))).isGreaterThan(1_000);
+        assertThat(flood(i -> shares.take("c", "quick", "key", 10))).isGreaterThan(100);
+
+        taken.forEach(Runnable::run);
+        assertThat(flood(i -> shares.take("a", "slow", "key", 1 << 20))).isEqualTo(24);
+    }
+}
