@@ -75,6 +75,9 @@ class BankCampaign {
                 Pool db = Postgres.connect(sender.vertx(), server.port);
                 await(db.query(Bank.TABLES).execute().<Void>mapEmpty());
                 play(sender, () -> startHost(folder, server));
+                assertThat(await(db.query("SELECT 1 FROM ledger WHERE repeats > 0")
+                                .execute()))
+                        .isEmpty();
                 Map<String, Long> balances = new HashMap<>();
                 await(db.query("SELECT id, balance FROM account").execute())
                         .forEach(row -> balances.put(row.getString(0), row.getLong(1)));

@@ -130,8 +130,8 @@ class BankClientsCampaign {
 
     private static void check(Pool db, Map<UUID, Outcome> outcomes) {
         Map<UUID, Integer> entries = new HashMap<>();
-        await(db.query("SELECT message FROM ledger").execute())
-                .forEach(row -> entries.merge(row.getUUID(0), 1, Integer::sum));
+        await(db.query("SELECT message, repeats FROM ledger").execute())
+                .forEach(row -> entries.merge(row.getUUID(0), 1 + row.getInteger(1), Integer::sum));
         outcomes.forEach((id, outcome) -> assertThat(entries.getOrDefault(id, 0))
                 .as("ledger entries of %s, which is %s", id, outcome)
                 .isBetween(

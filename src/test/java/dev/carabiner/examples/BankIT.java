@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.carabiner.EntityOptions;
+import dev.carabiner.EntityTester;
 import dev.carabiner.SharedMembers;
 import dev.carabiner.TestJvm;
 import dev.carabiner.ThreeMembers;
@@ -111,6 +112,38 @@ class BankIT {
             assertThat(number(db, "SELECT balance FROM account")).isZero();
             assertThat(number(db, "SELECT count(*) FROM ledger")).isEqualTo(5);
             await(host.close().eventually(db::close));
+        }
+    }
+
+    @Test
+    void transfer_throughALostAnswerAMoveAndRepeats_isBookedOnce() throws Exception {
+        try (Postgres server = new Postgres(folder)) {
+            DatabaseProxy proxy = new DatabaseProxy(vertx, server.port);
+            Pool db = open(proxy.port());
+            Bank bank = new Bank(db, 1);
+            var first = bank.host(cluster.member(0), OPTIONS);
+            assertThat(deposit(100)).isEqualTo(100);
+            Bank.Transfer transfer = new Bank.Transfer(UUID.randomUUID(), 70, "bob");
+            proxy.loseNextAnswer();
+            assertThatThrownBy(() -> await(accounts.request("alice", transfer))).hasStackTraceContaining("failed");
+            await(first.close());
+
+            var second = bank.host(cluster.member(1), OPTIONS);
+            assertThat(await(accounts.request("alice", transfer))).isEqualTo(30);
+            await(bank.settle(accounts).<Void>mapEmpty());
+            // As if the singleton had crashed before it noted the credit.
+            await(db.query("UPDATE ledger SET payee = 'bob' WHERE change < 0")
+                    .execute()
+                    .compose(again -> bank.settle(accounts))
+                    .<Void>mapEmpty());
+
+            assertThat(number(db, "SELECT balance FROM account WHERE id = 'bob'"))
+                    .isEqualTo(70);
+            assertThat(number(db, "SELECT count(payee) FROM ledger")).isZero();
+            assertThatThrownBy(() ->
+                            await(EntityTester.of(Bank.ACCOUNTS, bank::open).requestAs("alice", "alice2", transfer)))
+                    .hasStackTraceContaining("not allowed");
+            await(second.close().eventually(db::close));
         }
     }
 
