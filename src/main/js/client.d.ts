@@ -307,8 +307,9 @@ export class Client {
    * Sends a message to an entity that a member hosts and has opened to clients, and resolves with its reply. `wait` is in
    * milliseconds, 30,000 by default. The client never sends the message twice. It rejects with `conflict` if the entity
    * refuses, with `unavailable` if the message was not delivered, and with `internal` if it may have had an effect.
+   * With `bigint`, each integer of the reply that a number cannot hold is a BigInt.
    */
-  request<Reply = unknown>(entity: string, key: string, message: unknown, options?: { wait?: number }): Promise<Reply>;
+  request<Reply = unknown>(entity: string, key: string, message: unknown, options?: { wait?: number; bigint?: boolean }): Promise<Reply>;
   /** Tells the listener of each change of `state`. Returns a function that ends this. */
   onState(listener: (change: { state: State; error: CarabinerError | null }) => void): () => void;
   /**

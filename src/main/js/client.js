@@ -123,13 +123,13 @@ export class Client {
    * @param {string} entity
    * @param {string} key
    * @param {unknown} message
-   * @param {{wait?: number}} [options]
+   * @param {{wait?: number, bigint?: boolean}} [options]
    * @returns {Promise<any>}
    */
   async request(entity, key, message, options = {}) {
-    warnOfIgnored('request', options, ['wait']);
-    const { wait } = options;
-    const { reply } = await this.#link.call('entity.request', { entity, key, message, wait });
+    warnOfIgnored('request', options, ['wait', 'bigint']);
+    const { wait, bigint } = options;
+    const { reply } = await this.#link.call('entity.request', { entity, key, message, wait }, bigint);
     return reply;
   }
 

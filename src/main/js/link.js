@@ -1,10 +1,16 @@
 /** The connection to the members, over one WebSocket after another. */
 
 import { badRequest, CarabinerError, unavailable } from './base.js';
+import { DrainingCalls } from './draining.js';
+import { exactly, parseWithBigInts, unmarkNumbers } from './json.js';
 import { CredentialRefusals } from './refusals.js';
 import { SendWindow, UNREAD_LIMIT } from './window.js';
 
 const SUBPROTOCOL = 'carabiner.v1';
+/** Offered beside it, to get the event `leaving`. */
+const LEAVING_SUBPROTOCOL = 'carabiner.leaving';
+/** A member that leaves closes its socket before this time, unless its host has failed. */
+const DRAIN_TIMEOUT = 15_000;
 
 /** How long a member may take to accept a socket and to welcome the client. */
 const CONNECT_TIMEOUT = 5_000;
@@ -59,6 +65,8 @@ export class Link {
   #left = null;
   #nextId = 1;
   #calls = new Map();
+  #draining = new DrainingCalls();
+  #hasRounded = false;
   /** That of the present socket, while it is up. */
   #window = null;
   #heardAt = 0;
@@ -118,7 +126,7 @@ export class Link {
   }
 
   /** Resolves with the result. Rejects with a CarabinerError. */
-  call(op, args = {}) {
+  call(op, args = {}, bigint = false) {
     return new Promise((resolve, reject) => {
       if (this.#ended) {
         failUnanswered({ op, sentAt: null, reject }, this.#ended);
@@ -132,7 +140,7 @@ export class Link {
       const wait = op in DEFAULT_WAITS ? args.wait ?? DEFAULT_WAITS[op] : 0;
       const after = op === 'lock.release' ? args.after ?? 0 : 0;
       // A copy, because repeats must be the same. What cannot be written as JSON fails here, and not later.
-      const copy = JSON.parse(JSON.stringify(args));
+      const copy = JSON.parse(JSON.stringify(args, op === 'entity.request' ? exactly : undefined));
       for (const [field, value] of Object.entries(args)) {
         if (typeof value === 'number' && !Number.isFinite(value)) { // JSON has null for it, which means "not given".
           throw badRequest(`${field}: ${value} (expected: a finite number)`);
@@ -142,7 +150,7 @@ export class Link {
         // A member reads no id from a frame that is nested too deeply, so its refusal would reach no caller.
         throw badRequest(`message: nested too deeply (expected: at most ${MESSAGE_DEPTH_LIMIT} levels)`);
       }
-      const call = { op, args: copy, wait, after, resolve, reject, at: this.#clock.now(), sentAt: null };
+      const call = { op, args: copy, bigint, wait, after, resolve, reject, at: this.#clock.now(), sentAt: null };
       const id = this.#nextId++;
       this.#calls.set(id, call);
       this.#present(id, call);
@@ -163,14 +171,18 @@ export class Link {
   #present(id, { op, args }) {
     if (UPKEEP.has(op)) {
       this.#window?.addUrgent(id, args, op);
-    } else {
+    } else if (!this.#draining.holdsBack(id, { op, args })) {
       this.#window?.add(id, args);
     }
   }
 
   #forget(id) {
+    const call = this.#calls.get(id);
     this.#calls.delete(id);
     this.#window?.remove(id);
+    if (call) {
+      this.#draining.remove(id, call).forEach(freed => this.#present(freed, this.#calls.get(freed)));
+    }
   }
 
   #send(id) {
@@ -188,7 +200,7 @@ export class Link {
     if (call.after > 0) {
       call.args.after = Math.max(1, Math.ceil(call.after - (now - call.at))); // A repeat does not prolong the hold.
     }
-    const text = JSON.stringify({ id, op: call.op, args: call.args });
+    const text = unmarkNumbers(JSON.stringify({ id, op: call.op, args: call.args }));
     if (text.length > this.#frame / 3 && new TextEncoder().encode(text).length > this.#frame) {
       this.#forget(id);
       call.reject(new CarabinerError('too_large', `a request is longer than ${this.#frame} bytes`));
@@ -206,7 +218,7 @@ export class Link {
     const WebSocket = this.#options.WebSocket ?? globalThis.WebSocket;
     let socket;
     try {
-      socket = new WebSocket(this.#addresses.current, [SUBPROTOCOL]);
+      socket = new WebSocket(this.#addresses.current, [SUBPROTOCOL, LEAVING_SUBPROTOCOL]);
     } catch (refused) {
       // The rules of the page forbid this address, and will not change.
       const failure = unavailable(`${this.#addresses.current}: ${refused.message}`);
@@ -248,7 +260,7 @@ export class Link {
     if (message.event) {
       this.#hearEvent(message.event, message.data ?? {});
     } else {
-      this.#hearAnswer(message);
+      this.#hearAnswer(message, text);
     }
     this.#alarms.wake();
   }
@@ -261,12 +273,14 @@ export class Link {
       }
     } else if (name === 'welcome') {
       this.#welcomed(data);
+    } else if (name === 'leaving' && Array.isArray(data.begun)) {
+      this.#drain(this.#socket, new Set(data.begun));
     } else if (name !== 'ping') {
       this.#user.event(name, data);
     }
   }
 
-  #hearAnswer({ id, ok, result, error }) {
+  #hearAnswer({ id, ok, result, error }, text) {
     const call = this.#calls.get(id);
     this.#forget(id);
     this.#window?.flush();
@@ -281,13 +295,14 @@ export class Link {
         // The member counts the wait from when it got the request; here it began with the call.
         result.waited += Math.round(call.sentAt - call.at);
       }
-      call?.resolve(result);
+      call?.resolve(call.op === 'entity.request' ? this.#replyOf(call, result, text) : result);
       return;
     }
     const { code = 'internal', message = 'no reason given', details } = error ?? {};
     const stated = { ...detailsInMessage(code, message), ...details };
     const failure = new CarabinerError(code, message, call?.repeated ? { ...stated, repeated: true } : stated);
-    if (failure.code !== 'unavailable' || isTooOld(failure) || failure.details.loadFailed) {
+    const concernsEntities = 'delivered' in failure.details && !failure.details.noQuorum;
+    if (failure.code !== 'unavailable' || isTooOld(failure) || concernsEntities) {
       this.#refusals = 0;
     } else if (this.#refusals++ === 0) {
       this.#firstRefusalAt = this.#clock.now();
@@ -296,6 +311,54 @@ export class Link {
     if (this.#refusals >= 3 && this.#clock.now() - this.#firstRefusalAt > 1_000 && this.#addresses.hasOthers) {
       this.#leave('the member keeps refusing requests');
     }
+  }
+
+  /**
+   * @param {{bigint: boolean}} call
+   * @param {object} result
+   * @param {string} text of the whole response
+   * @returns {object}
+   */
+  #replyOf({ bigint }, result, text) {
+    const exact = bigint || !this.#hasRounded ? parseWithBigInts(text) : undefined;
+    if (exact && !bigint) {
+      this.#hasRounded = true;
+      console.warn('the reply of an entity has an integer that a number cannot hold; pass { bigint: true } to request');
+    }
+    return bigint && exact ? exact.result : result;
+  }
+
+  /**
+   * Moves on, and keeps the socket of the leaving member for the replies of entities.
+   *
+   * @param {WebSocket} socket
+   * @param {Set<string>} begun the ids of those requests. The member has refused the others
+   */
+  #drain(socket, begun) {
+    for (const [id, call] of [...this.#calls].filter(([, each]) => each.op === 'entity.request' && !each.drainsOver)) {
+      if (begun.has(String(id))) {
+        call.drainsOver = socket;
+        this.#draining.add(id, call);
+      } else {
+        call.sentAt = null;
+      }
+    }
+    const end = () => {
+      closeEarly(socket, MOVED);
+      for (const [id, call] of [...this.#calls].filter(([, each]) => each.drainsOver === socket)) {
+        this.#forget(id);
+        failUnanswered(call, unavailable('the member has stopped'));
+      }
+    };
+    socket.onclose = end;
+    socket.onmessage = ({ data }) => {
+      const message = JSON.parse(data);
+      if (this.#calls.get(message.id)?.drainsOver === socket) {
+        this.#hearAnswer(message, data);
+      }
+    };
+    this.#alarms.after(DRAIN_TIMEOUT, end);
+    this.#closed(socket, 1001, 'the member is leaving');
   }
 
   #enter(state, reason) {
@@ -472,7 +535,7 @@ export class Link {
       this.#refuseLongest();
     }
     for (const [id, call] of [...this.#calls]) {
-      if (call.op === 'auth' || (call.sentAt !== null && !isRepeatable(call))) {
+      if (call.op === 'auth' || (call.sentAt !== null && !isRepeatable(call) && !call.drainsOver)) {
         this.#forget(id);
         failUnanswered(call, unavailable(`${call.op} may or may not have been executed: ${why.message}`));
       }

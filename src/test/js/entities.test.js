@@ -69,3 +69,58 @@ test('a message that is nested too deeply fails at once', async t => {
   await assert.rejects(client.request('accounts', 'alice', JSON.parse('['.repeat(65) + ']'.repeat(65))),
     { code: 'bad_request', message: /^message: nested too deeply/ });
 });
+
+test('a member that leaves still replies, and what it has refused follows in the order of each key', async t => {
+  const members = new Members();
+  const client = await connected(t, members);
+  await client.locks.acquire('a');
+  const replies = ['a1', 'a2', 'b1', 'c1'].map(message => watched(client.request('e', message[0], message)));
+  const old = members.socket;
+  const ids = members.asked('entity.request').map(({ id }) => id);
+  const resent = () => members.asked('entity.request').slice(4).map(({ args }) => args.message);
+
+  old.say({ event: 'leaving', data: { begun: [String(ids[0]), String(ids[3])] } });
+  watched(client.request('e', 'a', 'a3'));
+  await time.pass(200);
+  assert.deepEqual(resent(), ['b1']);
+  assert.equal(members.asked('lock.renew').at(-1).socket, members.sockets[1]);
+
+  old.say({ id: ids[0], ok: true, result: { reply: 1 } });
+  old.end(1001);
+  await time.pass(200);
+  assert.deepEqual(resent(), ['b1', 'a2', 'a3']);
+  assert.equal(replies[0].value, 1);
+  assert.equal(replies[3].failure.code, 'internal');
+});
+
+test('a type without a host costs no connection', async t => {
+  const members = new Members();
+  members.welcome = { ...members.welcome, members: ['http://b:8080'] };
+  members.on['entity.request'] = () => {
+    throw { code: 'unavailable', details: { delivered: false } };
+  };
+  const client = await connected(t, members);
+  for (let i = 0; i < 5; i++) {
+    await assert.rejects(client.request('e', 'k', 1), { code: 'unavailable' });
+    await time.pass(500);
+  }
+
+  assert.equal(members.sockets.length, 1);
+});
+
+test('no value changes unnoticed', async t => {
+  const warn = t.mock.method(console, 'warn', () => {});
+  const members = new Members();
+  const client = await connected(t, members);
+  const message = [7n, new Set([1]), new Map([['a', 1]]), Buffer.from([251, 255])];
+  const replies = [true, false, false].map(bigint => client.request('e', 'k', message, { bigint }));
+  for (const { id } of members.asked('entity.request')) {
+    members.socket.onmessage({ data: `{"id":${id},"ok":true,"result":{"reply":[1234567890123456789,"1234567890123456789",1]}}` });
+  }
+
+  assert.deepEqual(members.asked('entity.request')[0].args.message, [7, [1], { a: 1 }, '+/8=']);
+  assert.deepEqual(await replies[0], [1234567890123456789n, '1234567890123456789', 1]);
+  assert.equal(typeof (await replies[1])[0], 'number');
+  assert.equal(warn.mock.callCount(), 1);
+  await assert.rejects(client.request('e', 'k', { bonus: NaN }), /bonus: NaN/);
+});

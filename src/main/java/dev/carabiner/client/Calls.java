@@ -12,6 +12,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -24,6 +25,7 @@ final class Calls {
     private final NavigableMap<WaitEnd, Request> byWaitEnd = new TreeMap<>();
 
     private final SendWindow window = new SendWindow();
+    private final DrainingCalls draining = new DrainingCalls();
     private int waits;
     private int cancels;
     private int renewals;
@@ -73,11 +75,45 @@ final class Calls {
     long addUnbounded(Request request) {
         pending.put(++lastId, request);
         byWaitEnd.put(new WaitEnd(request.waitEndNanos(), lastId), request);
-        window.add(lastId, request);
+        offer(lastId, request);
         waits += request.mayWait() ? 1 : 0;
         cancels += request.cancels() ? 1 : 0;
         renewals += request.renews() ? 1 : 0;
         return lastId;
+    }
+
+    private void offer(long id, Request request) {
+        if (!draining.holdsBack(id, request)) {
+            window.add(id, request);
+        }
+    }
+
+    /** Takes back the messages to entities that the leaving member has not begun, and returns the ids of the others. */
+    List<Long> drain(Set<String> begun) {
+        List<Long> awaited = new ArrayList<>();
+        pending.forEach((id, call) -> {
+            if (!call.isForEntity() || draining.contains(id, call)) {
+                return;
+            }
+            if (begun.contains(id.toString())) {
+                draining.add(id, call);
+                awaited.add(id);
+            } else {
+                call.takeBack();
+            }
+        });
+        return awaited;
+    }
+
+    /** Removes and returns the calls that the ended socket has carried, and that must not be repeated. */
+    List<Request> removeUnrepeatable() {
+        List<Long> ids = all().stream()
+                .filter(call -> call.getValue().isSent()
+                        && !call.getValue().isRetryable()
+                        && !draining.contains(call.getKey(), call.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+        return ids.stream().flatMap(id -> remove(id).stream()).toList();
     }
 
     private static OperationFailure tooMany(String what, int count, int limit) {
@@ -91,6 +127,7 @@ final class Calls {
         removed.ifPresent(request -> {
             byWaitEnd.remove(new WaitEnd(request.waitEndNanos(), id));
             window.remove(id);
+            draining.remove(id, request, window::add);
             waits -= request.mayWait() ? 1 : 0;
             cancels -= request.cancels() ? 1 : 0;
             renewals -= request.renews() ? 1 : 0;
@@ -180,7 +217,7 @@ final class Calls {
     /** Puts all calls back into the backlog, for a new socket. */
     void startOver() {
         window.clear();
-        pending.forEach(window::add);
+        pending.forEach(this::offer);
     }
 
     /** The call to send now, with its id; see {@link SendWindow#takeNext}. */

@@ -27,6 +27,8 @@ record CloseReason(int code, String text) {
 
     private static final int FORBIDDEN = 4403;
 
+    static final CloseReason LEAVING = new CloseReason(GOING_AWAY, "the member is leaving");
+
     /** A connection that broke, or was cut. */
     static CloseReason broken(String text) {
         return new CloseReason(NO_CODE, text);

@@ -3,6 +3,7 @@ package dev.carabiner.client;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.protocol.AcquireArgs;
+import dev.carabiner.internal.protocol.LeavingEvent;
 import dev.carabiner.internal.protocol.LockFailures;
 import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.WelcomeDocument;
@@ -33,6 +34,9 @@ final class Connection implements MemberSocket.Listener {
     private static final Duration REFUSAL_PERIOD = Duration.ofSeconds(1);
     /** How long an abandoned socket stays open after its successor has carried all retries. */
     private static final long CUT_DELAY_MILLIS = 1_000;
+
+    /** A member that leaves closes its socket before this time, unless its host has failed. */
+    private static final long DRAIN_TIMEOUT_MILLIS = 15_000;
 
     /** The least time between two rounds of reconnects that calls trigger during an outage. */
     private static final Duration RECONNECT_SOON_INTERVAL = Duration.ofSeconds(2);
@@ -90,6 +94,9 @@ final class Connection implements MemberSocket.Listener {
 
         /** A message has arrived. */
         void onMessage(ServerMessage message);
+
+        /** The member leaves. Returns the listener for the rest of its socket; {@link #down} follows. */
+        MemberSocket.Listener leaving(LeavingEvent event);
 
         /** The socket is gone. Its calls get no response, and may have been carried out. */
         void down(CloseReason closeReason);
@@ -165,7 +172,9 @@ final class Connection implements MemberSocket.Listener {
                         guarded(() -> socket.connect(
                                 rotation.choose(resolved),
                                 currentOptions,
-                                offersSubprotocol ? List.of(Discovery.SUBPROTOCOL) : List.of()));
+                                offersSubprotocol
+                                        ? List.of(Discovery.SUBPROTOCOL, LeavingEvent.SUBPROTOCOL)
+                                        : List.of()));
                     }
                 })
                 .onFailure(unknown -> ended(socket, CloseReason.of(unknown)));
@@ -267,9 +276,17 @@ final class Connection implements MemberSocket.Listener {
             if (event.name().equals(Discovery.WELCOME)) {
                 welcomed(from, event.data());
             }
+        } else if (message instanceof ServerMessage.Event event && event.name().equals(LeavingEvent.NAME)) {
+            LeavingEvent.parse(event.data()).ifPresent(leaving -> drain(from, leaving));
         } else if (up) {
             user.onMessage(message);
         }
+    }
+
+    private void drain(MemberSocket socket, LeavingEvent leaving) {
+        socket.reportTo(user.leaving(leaving));
+        long unused = vertx.setTimer(DRAIN_TIMEOUT_MILLIS, late -> socket.end(CloseReason.LEAVING));
+        moveOn(socket, CloseReason.LEAVING);
     }
 
     private void welcomed(MemberSocket from, JsonObject welcome) {

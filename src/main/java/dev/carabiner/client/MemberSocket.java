@@ -172,7 +172,7 @@ final class MemberSocket {
         end(closeReason(socket.closeStatusCode(), socket.closeReason()));
     }
 
-    private void end(CloseReason closeReason) {
+    void end(CloseReason closeReason) {
         if (!over) {
             over = true;
             cutChannel(); // The connection may still be open, for instance if the member broke the protocol.

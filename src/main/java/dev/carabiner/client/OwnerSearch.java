@@ -1,5 +1,6 @@
 package dev.carabiner.client;
 
+import dev.carabiner.internal.protocol.LeavingEvent;
 import dev.carabiner.internal.protocol.WelcomeDocument;
 import dev.carabiner.internal.vertx.HostNames;
 import io.vertx.core.Context;
@@ -73,7 +74,7 @@ final class OwnerSearch implements MemberSocket.Listener {
         opened++;
         MemberSocket socket = MemberSocket.begin(sockets.of(address), address, options, this);
         spare = Optional.of(socket);
-        socket.connect(ip, options, List.of(Discovery.SUBPROTOCOL));
+        socket.connect(ip, options, List.of(Discovery.SUBPROTOCOL, LeavingEvent.SUBPROTOCOL));
     }
 
     @Override

@@ -112,6 +112,15 @@ final class Request {
         return op.equals(Op.ENTITY_REQUEST.label());
     }
 
+    String entityKey() {
+        return args.getValue("entity") + "/" + args.getValue("key");
+    }
+
+    /** Records that its member has certainly not begun this call. */
+    void takeBack() {
+        sentNanos = Optional.empty();
+    }
+
     /** Whether the call may wait for long. Such calls must leave room for releases. */
     boolean mayWait() {
         return acquires() || isForEntity();

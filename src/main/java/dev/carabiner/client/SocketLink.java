@@ -7,6 +7,7 @@ import dev.carabiner.internal.base.text.OwnJson;
 import dev.carabiner.internal.holder.lease.Outage;
 import dev.carabiner.internal.protocol.BadRequests;
 import dev.carabiner.internal.protocol.EntityArgs;
+import dev.carabiner.internal.protocol.LeavingEvent;
 import dev.carabiner.internal.protocol.LockFailures;
 import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.RequestFrame;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -381,11 +383,16 @@ final class SocketLink {
         }
 
         @Override
+        public MemberSocket.Listener leaving(LeavingEvent event) {
+            return new DrainingSocket(calls, calls.drain(Set.copyOf(event.begun())), SocketLink.this::sendBacklog);
+        }
+
+        @Override
         public void down(CloseReason closeReason) {
             member = Optional.empty();
             downNanos = System.nanoTime();
             disconnectListeners.forEach(Runnable::run);
-            calls.removeIf(call -> call.isSent() && !call.isRetryable())
+            calls.removeUnrepeatable()
                     .forEach(call ->
                             call.fail(unavailable(call.op() + " may or may not have been executed: " + closeReason)));
             if (closeReason.isTooBig()) {
@@ -434,9 +441,11 @@ final class SocketLink {
         @Override
         public Boolean failure(ServerMessage.Failure message) {
             message.id().flatMap(calls::remove).ifPresent(call -> call.refuse(message.failure()));
+            // What one type of entities lacks is no reason to leave the member.
+            JsonObject details = message.failure().details();
             return message.failure().code() == ErrorCode.UNAVAILABLE
                     && !LockFailures.isFormatTooOld(message.failure())
-                    && !message.failure().details().containsKey(EntityArgs.LOAD_FAILED);
+                    && (!details.containsKey(EntityArgs.DELIVERED) || details.containsKey(LockFailures.NO_QUORUM));
         }
 
         @Override
@@ -469,6 +478,7 @@ final class SocketLink {
         calls.removeOverAt(nowNanos).forEach(this::giveUp);
         // Sent later, they would have effects that nobody wants any more.
         outage().ifPresent(outage -> calls.removeWaitsOverAt(outage, nowNanos).forEach(this::giveUp));
+        sendBacklog(); // Messages may have waited for one that was given up.
         if (!opened.future().isComplete()) {
             checkConnecting(nowNanos);
         }

@@ -4,6 +4,7 @@ import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.protocol.BeginAnewArgs;
 import dev.carabiner.internal.protocol.ClusterDocument;
+import dev.carabiner.internal.protocol.LockFailures;
 import io.vertx.core.Future;
 import java.time.Duration;
 
@@ -15,7 +16,10 @@ public interface ClusterOperations {
     /** Names a lost quorum first in an {@code unavailable}, whose own message is then only a symptom. */
     default Throwable explain(Throwable cause) {
         return cause instanceof OperationFailure failure && failure.code() == ErrorCode.UNAVAILABLE && isQuorumLost()
-                ? new OperationFailure(failure.code(), "no quorum: " + failure.getMessage(), failure.details())
+                ? new OperationFailure(
+                        failure.code(),
+                        "no quorum: " + failure.getMessage(),
+                        failure.details().copy().put(LockFailures.NO_QUORUM, true))
                 : cause;
     }
 

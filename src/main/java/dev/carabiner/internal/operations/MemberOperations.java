@@ -167,17 +167,23 @@ public final class MemberOperations implements Operations {
 
     private <T> void serve(
             MemberSession session, RequestId request, String op, Supplier<Future<T>> work, Completable<T> response) {
-        session.beginRequest();
+        // A message to an entity outlasts the retirement of its session. The gateway waits for the reply.
+        boolean retires = !op.equals(Op.ENTITY_REQUEST.label());
         Future<T> outcome;
         try {
-            session.requireServing();
+            if (retires) {
+                session.beginRequest();
+                session.requireServing();
+            }
             outcome = locks.request().during(request, work);
         } catch (RuntimeException refused) {
             outcome = Future.failedFuture(refused);
         }
         outcome.onComplete((result, failure) -> {
-            response.complete(result, failure == null ? null : asFailure(request, op, cluster.explain(failure)));
-            session.endRequest();
+            response.complete(result, failure == null ? null : cluster.explain(asFailure(request, op, failure)));
+            if (retires) {
+                session.endRequest();
+            }
         });
     }
 

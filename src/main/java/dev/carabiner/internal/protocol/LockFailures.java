@@ -8,6 +8,9 @@ import java.util.Optional;
 
 /** Builds the errors that a caller may retry, and recognizes them at the client. */
 public final class LockFailures {
+    /** The field in the details of {@code unavailable} that says that the member has no quorum. */
+    public static final String NO_QUORUM = "noQuorum";
+
     /** The field in the details of a failure that names the format which the cluster still writes. */
     private static final String FORMAT = "format";
 

@@ -5,6 +5,7 @@ import dev.carabiner.internal.access.Caller;
 import dev.carabiner.internal.base.text.OwnJson;
 import dev.carabiner.internal.base.trace.RequestId;
 import dev.carabiner.internal.base.trace.RequestIds;
+import dev.carabiner.internal.gateway.EntityReplies;
 import dev.carabiner.internal.gateway.Failures;
 import dev.carabiner.internal.gateway.Gateway;
 import dev.carabiner.internal.gateway.GatewayObserver;
@@ -16,6 +17,8 @@ import dev.carabiner.internal.protocol.BadRequests;
 import dev.carabiner.internal.protocol.EntityArgs;
 import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.WholeNumber;
+import dev.carabiner.internal.vertx.CallerPromise;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
@@ -52,10 +55,13 @@ public final class EventBusGateway {
 
     private final ObservedOperations operations;
     private final Session session;
+    private final Context context;
+    private final EntityReplies replies = new EntityReplies();
     private final MessageConsumer<Object> consumer;
 
     private EventBusGateway(Vertx vertx, ObservedOperations operations, Caller caller) {
         this.operations = operations;
+        this.context = vertx.getOrCreateContext();
         // One session for the whole bus: the gateway cannot see when a sender closes, and sends
         // no events.
         this.session = operations.open(caller, (event, data) -> {});
@@ -81,6 +87,8 @@ public final class EventBusGateway {
     public Future<Void> close() {
         return consumer.unregister()
                 .eventually(session::retire)
+                .eventually(() -> CallerPromise.call(
+                        context.owner(), context, () -> replies.await(context, EntityReplies.DRAIN_TIMEOUT)))
                 .onComplete(retired -> session.close(Session.Close.BY_SERVER));
     }
 
@@ -102,9 +110,11 @@ public final class EventBusGateway {
             return;
         }
         RequestId request = operations.ids().of(message.headers().get(RequestIds.HEADER));
+        Runnable responded = replies.track(op, "");
         Failures.callCatching(session, request, op, args)
                 .onSuccess(result -> message.reply(OwnJson.forEventBus(result)))
-                .onFailure(cause -> fail(message, op, cause));
+                .onFailure(cause -> fail(message, op, cause))
+                .onComplete(done -> responded.run());
     }
 
     /** A message for an entity must not be delivered after its sender has given up. */

@@ -1,7 +1,7 @@
 /**
  * Offers the operations over the event bus, to verticles of the cluster.
  *
- * <p>May use {@code base.text}, {@code dev.carabiner}, {@code access},
+ * <p>May use {@code vertx}, {@code base.text}, {@code dev.carabiner}, {@code access},
  * {@code protocol}, {@code base.trace}, {@code operations}, {@code gateway} and Vert.x. Entry
  * class: {@link EventBusGateway}.
  *

@@ -4,6 +4,7 @@ import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.access.Caller;
 import dev.carabiner.internal.gateway.AdmittedRequest;
+import dev.carabiner.internal.gateway.EntityReplies;
 import dev.carabiner.internal.gateway.Exchange;
 import dev.carabiner.internal.gateway.Failures;
 import dev.carabiner.internal.gateway.ObservedOperations;
@@ -160,6 +161,8 @@ public final class HttpGateway {
             request.session.retire().onComplete(retired -> end(request, Close.BY_SERVER));
         }
         noteIdle();
-        return idle.future().timeout(2, TimeUnit.SECONDS).otherwiseEmpty();
+        return idle.future()
+                .timeout(EntityReplies.DRAIN_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                .otherwiseEmpty();
     }
 }

@@ -4,6 +4,7 @@ import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.base.text.OwnJson;
 import dev.carabiner.internal.gateway.Failures;
 import dev.carabiner.internal.gateway.JsonText;
+import dev.carabiner.internal.protocol.LeavingEvent;
 import dev.carabiner.internal.protocol.PlainJson;
 import dev.carabiner.internal.protocol.RequestFrame;
 import io.vertx.core.json.JsonObject;
@@ -20,14 +21,16 @@ public final class JsonFrames implements Subprotocol {
     private static final String NAME = "carabiner.v1";
 
     private final Optional<JsonObject> hello;
+    private final boolean announcesLeaving;
 
-    private JsonFrames(Optional<JsonObject> hello) {
+    private JsonFrames(Optional<JsonObject> hello, boolean announcesLeaving) {
+        this.announcesLeaving = announcesLeaving;
         this.hello = hello;
     }
 
     /** Returns the form for a client that offered no subprotocol, without those events. */
     public static JsonFrames plain() {
-        return new JsonFrames(Optional.empty());
+        return new JsonFrames(Optional.empty(), false);
     }
 
     /**
@@ -36,19 +39,27 @@ public final class JsonFrames implements Subprotocol {
      * @param offered the headers {@code Sec-WebSocket-Protocol}
      */
     static JsonFrames offered(List<String> offered, SocketLimits limits) {
-        boolean named = offered.stream()
+        List<String> names = offered.stream()
                 .flatMap(header -> Arrays.stream(header.split(",", -1)))
-                .anyMatch(name -> name.strip().equals(NAME));
-        return named
-                ? new JsonFrames(Optional.of(new JsonObject()
-                        .put("frame", limits.maxFrame())
-                        .put("ping", limits.times().ping().toMillis())))
+                .map(String::strip)
+                .toList();
+        return names.contains(NAME)
+                ? new JsonFrames(
+                        Optional.of(new JsonObject()
+                                .put("frame", limits.maxFrame())
+                                .put("ping", limits.times().ping().toMillis())),
+                        names.contains(LeavingEvent.SUBPROTOCOL))
                 : plain();
     }
 
     @Override
     public Optional<String> name() {
         return hello.map(named -> NAME);
+    }
+
+    @Override
+    public boolean announcesLeaving() {
+        return announcesLeaving;
     }
 
     @Override

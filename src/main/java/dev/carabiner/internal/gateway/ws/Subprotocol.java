@@ -75,4 +75,9 @@ interface Subprotocol {
 
         Optional<String> failure(OperationFailure why);
     }
+
+    /** Whether the client has asked for the event {@code leaving}. */
+    default boolean announcesLeaving() {
+        return false;
+    }
 }

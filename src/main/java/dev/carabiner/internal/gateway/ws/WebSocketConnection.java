@@ -5,6 +5,7 @@ import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.base.timing.PeerSilence;
 import dev.carabiner.internal.base.trace.RequestId;
 import dev.carabiner.internal.gateway.ClientRates;
+import dev.carabiner.internal.gateway.EntityReplies;
 import dev.carabiner.internal.gateway.Failures;
 import dev.carabiner.internal.gateway.ObservedOperations;
 import dev.carabiner.internal.gateway.RenewalCharges;
@@ -12,6 +13,7 @@ import dev.carabiner.internal.gateway.ws.MessageAssembler.Unacceptable;
 import dev.carabiner.internal.gateway.ws.ReadBackpressure.Reason;
 import dev.carabiner.internal.operations.Session;
 import dev.carabiner.internal.operations.Session.Close;
+import dev.carabiner.internal.protocol.LeavingEvent;
 import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.RenewalsAndReleases;
 import dev.carabiner.internal.protocol.RequestFrame;
@@ -26,6 +28,7 @@ import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.http.WebSocketFrame;
 import io.vertx.core.http.WebSocketFrameType;
 import io.vertx.core.json.JsonObject;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -49,6 +52,9 @@ final class WebSocketConnection {
     /** 401 as a close code, from the range that applications may define. */
     private static final short UNAUTHENTICATED = 4401;
 
+    /** How long replies may delay the close, if only the close moves the client's renewals and waits. */
+    private static final Duration BRIEF_DRAIN_TIMEOUT = Duration.ofSeconds(1);
+
     private final ServerWebSocket socket;
     private final Channel channel;
     private final Context context;
@@ -68,6 +74,7 @@ final class WebSocketConnection {
     private final SocketIntake intake;
     private final InFlightLimit inFlight;
     private final PeerSilence silence;
+    private final EntityReplies replies = new EntityReplies();
 
     private boolean welcomed;
     private boolean broken;
@@ -176,15 +183,24 @@ final class WebSocketConnection {
 
     /**
      * Ends the connection because this member is leaving. Requests in flight get their responses
-     * first, except waits. The close itself tells the client to retry its waits at another member,
+     * first, except waits. The close, or a {@link LeavingEvent}, tells the client to retry its waits at another member,
      * where they keep their places.
      */
     void stop() {
         if (!stopping) {
             stopping = true;
             intake.close();
-            principal.retire().onComplete(retired -> disconnect(GOING_AWAY, "this member is leaving; try another one"));
+            Future<?> drained = subprotocol.announcesLeaving()
+                    ? principal.retire().eventually(this::announceLeaving)
+                    : Future.join(principal.retire(), replies.await(context, BRIEF_DRAIN_TIMEOUT));
+            drained.onComplete(over -> disconnect(GOING_AWAY, "this member is leaving; try another one"));
         }
+    }
+
+    private Future<Void> announceLeaving() {
+        principal.closeSession(Close.BY_SERVER); // However the socket ends now, the client keeps its leases.
+        sendEvent(LeavingEvent.NAME, new LeavingEvent(replies.ids()).toJson());
+        return replies.await(context, EntityReplies.DRAIN_TIMEOUT);
     }
 
     /** Closes the socket now, even if requests are in flight. */
@@ -260,6 +276,7 @@ final class WebSocketConnection {
         // Retain no arguments: the member counts a wait's metadata as text, and parsed JSON can
         // take twenty times the memory.
         Subprotocol.Request pending = request.withoutArgs();
+        Runnable responded = replies.track(request.op(), request.id());
         Future<JsonObject> outcome = Failures.callCatching(session, requestId, request.op(), request.args());
         rates.renewalCharges().ifPresent(charges -> reportToRates(charges, request, admission, outcome));
         outcome.onComplete(done -> {
@@ -278,6 +295,7 @@ final class WebSocketConnection {
                 fail(pending, done.cause());
             }
             ended.run();
+            responded.run();
             intake.onRoom();
         });
     }

@@ -199,6 +199,22 @@ channels:
           properties:
             event: {const: ping}
             data: {type: object, additionalProperties: true}
+      leaving:
+        summary: The member stops. Sent only to a client that has also offered the subprotocol `carabiner.leaving`
+        payload:
+          type: object
+          required: [event, data]
+          properties:
+            event: {const: leaving}
+            data:
+              type: object
+              additionalProperties: true
+              required: [begun]
+              properties:
+                begun:
+                  type: array
+                  description: The ids of the entity requests that will still get a response. All other open ones are refused.
+                  items: {type: string}
       lock.lost:
         summary: A lease that was last acquired or renewed over this socket has ended
         payload:
@@ -278,6 +294,7 @@ operations:
       - {$ref: '#/channels/socket/messages/hello'}
       - {$ref: '#/channels/socket/messages/welcome'}
       - {$ref: '#/channels/socket/messages/ping.event'}
+      - {$ref: '#/channels/socket/messages/leaving'}
       - {$ref: '#/channels/socket/messages/lock.lost'}
       - {$ref: '#/channels/socket/messages/lock.changed'}
       - {$ref: '#/channels/socket/messages/members.changed'}

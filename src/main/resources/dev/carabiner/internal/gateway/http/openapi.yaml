@@ -1935,6 +1935,9 @@ components:
                 delivered:
                   type: boolean
                   description: For `entity.request`, whether the message has arrived. With `unavailable`, it never has.
+                noQuorum:
+                  type: boolean
+                  description: With `unavailable`, that this member has lost the quorum.
                 loadFailed:
                   type: boolean
                   description: For `entity.request`, that a host could not load the entity. Another member would fare no better.

@@ -1,0 +1,46 @@
+package dev.carabiner.client;
+
+import dev.carabiner.internal.protocol.LockFailures;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Takes the last replies of entities from the socket of a member that leaves. */
+final class DrainingSocket implements MemberSocket.Listener {
+    private final Calls calls;
+    private final Set<Long> awaited;
+    private final Runnable onSettled;
+
+    DrainingSocket(Calls calls, List<Long> awaited, Runnable onSettled) {
+        this.calls = calls;
+        this.awaited = new LinkedHashSet<>(awaited);
+        this.onSettled = onSettled;
+    }
+
+    @Override
+    public void opened(MemberSocket socket) {}
+
+    @Override
+    public void onMessage(MemberSocket socket, String text) {
+        ServerMessage message = ServerMessage.parse(text);
+        if (message instanceof ServerMessage.Result reply) {
+            take(reply.id()).ifPresent(call -> call.succeed(reply.result()));
+        } else if (message instanceof ServerMessage.Failure error) {
+            error.id().flatMap(this::take).ifPresent(call -> call.refuse(error.failure()));
+        }
+        onSettled.run();
+    }
+
+    @Override
+    public void ended(MemberSocket socket, CloseReason closeReason) {
+        List.copyOf(awaited)
+                .forEach(id -> take(id).ifPresent(call -> call.fail(LockFailures.unavailable(closeReason.toString()))));
+        onSettled.run();
+    }
+
+    /** Other calls have moved to the next socket, under the same ids. */
+    private Optional<Request> take(long id) {
+        return awaited.remove(id) ? calls.remove(id) : Optional.empty();
+    }
+}

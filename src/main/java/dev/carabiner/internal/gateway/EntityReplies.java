@@ -1,0 +1,52 @@
+package dev.carabiner.internal.gateway;
+
+import dev.carabiner.internal.vertx.Contexts;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ScheduledFuture;
+import dev.carabiner.internal.ports.Timers;
+import dev.carabiner.internal.protocol.Op;
+import dev.carabiner.internal.vertx.ContextTimers;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The messages that a gateway has passed on to entities, until each has its response. Owned by one context. */
+public final class EntityReplies {
+    /** How long a member that stops waits for them. */
+    public static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(10);
+
+    private final Map<Promise<Void>, String> ids = new LinkedHashMap<>();
+
+    /** Tracks a request if it is for an entity. Run the result after its response has been sent. */
+    public Runnable track(String op, String id) {
+        if (!op.equals(Op.ENTITY_REQUEST.label())) {
+            return () -> {};
+        }
+        Promise<Void> responded = Promise.promise();
+        ids.put(responded, id);
+        return () -> {
+            ids.remove(responded);
+            responded.complete();
+        };
+    }
+
+    public List<String> ids() {
+        return List.copyOf(ids.values());
+    }
+
+    /** Completes when those that are pending now have their responses, or after the timeout. */
+    public Future<Void> await(Context context, Duration timeout) {
+        if (ids.isEmpty()) { return Future.succeededFuture(); } Promise<Void> over = Promise.promise();
+// A timer of the verticle would end with it, and it is about to stop.
+ScheduledFuture<?> timer = Contexts.eventLoop(context).schedule(() -> Contexts.run(context, over::tryComplete, over::tryComplete), timeout.toMillis(), TimeUnit.MILLISECONDS);
+        Future.join(ids.keySet().stream().map(Promise::future).toList()).onComplete(all -> {
+            timer.cancel(false);
+            over.tryComplete();
+        });
+        return over.future();
+    }
+}

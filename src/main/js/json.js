@@ -1,0 +1,55 @@
+/** JSON that keeps large integers. Node 20 has neither `JSON.rawJSON` nor the source text in a reviver. */
+
+import { badRequest } from './base.js';
+
+/** Begins a string that stands for a number. It never leaves the process, so no message can contain it. */
+const NUMBER_MARK = `number${Math.random().toString(36).slice(2)}:`;
+const MARKED_NUMBER = new RegExp(`"${NUMBER_MARK}([-.\\d]+)"`, 'g');
+const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[-+.\deE]*/g;
+
+/**
+ * A replacer for the values of a message that `JSON.stringify` would refuse or change. Pass its text to `unmarkNumbers`.
+ *
+ * @this {Record<string, unknown>}
+ * @param {string} key
+ * @param {unknown} value
+ * @returns {unknown}
+ */
+export function exactly(key, value) {
+  const original = this[key]; // Before `toJSON`, which a Buffer has.
+  if (original instanceof Uint8Array) {
+    return btoa(Array.from(original, byte => String.fromCharCode(byte)).join(''));
+  }
+  if (typeof value === 'number' && !Number.isFinite(value)) {
+    throw badRequest(`${key}: ${value} (expected: a finite number)`);
+  }
+  if (typeof value === 'bigint') {
+    return NUMBER_MARK + value;
+  }
+  if (Object.is(value, -0)) {
+    return `${NUMBER_MARK}-0.0`;
+  }
+  if (value instanceof Map) {
+    return Object.fromEntries(value);
+  }
+  return value instanceof Set ? [...value] : value;
+}
+
+/** @param {string} text */
+export function unmarkNumbers(text) {
+  return text.replace(MARKED_NUMBER, '$1');
+}
+
+/**
+ * @param {string} text
+ * @returns {any} its value, with a BigInt for each integer that is not safe; undefined if it has none
+ */
+export function parseWithBigInts(text) {
+  if (!/\d{16}/.test(text)) {
+    return undefined;
+  }
+  const marked = text.replace(STRING_OR_NUMBER, token =>
+    (/^-?\d+$/.test(token) && !Number.isSafeInteger(Number(token)) ? `"${NUMBER_MARK}${token}"` : token));
+  return marked === text ? undefined : JSON.parse(marked, (_, value) =>
+    (typeof value === 'string' && value.startsWith(NUMBER_MARK) ? BigInt(value.slice(NUMBER_MARK.length)) : value));
+}
