@@ -47,19 +47,19 @@ final class EntityClientsIT {
             cluster.all().forEach(this::host);
             CarabinerClient client = await(CarabinerClient.connect(
                     vertx,
-                    ClientOptions.of(cluster.urls().toArray(String[]::new))
-                            .discoveringMembers()
-                            .withSilence(TestCluster.TIMEOUT)));
+                    ClientOptions.of(cluster.urls().toArray(String[]::new)).withSilence(TestCluster.TIMEOUT)));
             Process node = startNode(JavaScript.node(), "count", cluster);
             try {
                 Future<?> callers = vertx.timer(1)
                         .compose(onOneContext -> Future.all(IntStream.range(0, 16)
                                 .mapToObj(key -> call(client.entities(NUMBERS), "java-" + key))
                                 .toList()));
-                TestCluster.awaitUntil("Node", () -> counts.containsKey("node-0"));for (int turn = 0; turn < 6; turn++) {
+                TestCluster.awaitUntil("Node", () -> counts.containsKey("node-0"));
+                for (int turn = 0; turn < 6; turn++) {
                     int goal = handled() + 8_500;
                     TestCluster.awaitUntil("more requests", () -> handled() >= goal || callers.isComplete());
-                    await(cluster.member(turn % 3).close());cluster.restart(turn % 3);
+                    await(cluster.member(turn % 3).close());
+                    cluster.restart(turn % 3);
                     host(cluster.member(turn % 3));
                 }
                 running = false;
@@ -126,7 +126,9 @@ final class EntityClientsIT {
         }
     }
 
-    private void host(Carabiner member) { await(member.keyed().entities(
+    private void host(Carabiner member) {
+        await(member.keyed()
+                .entities(
                         NUMBERS,
                         OPTIONS,
                         context -> Future.succeededFuture(number ->

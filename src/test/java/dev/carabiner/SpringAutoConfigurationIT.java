@@ -12,10 +12,12 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the application of the page "Spring" with both jars on both lines of Spring Boot, against a cluster from {@code init}. */
+@Tag("alone")
 final class SpringAutoConfigurationIT {
     private static final Pattern WORKS = Pattern.compile("stock: granted to this thread true");
     private static final Predicate<String> OURS =
@@ -78,7 +80,8 @@ final class SpringAutoConfigurationIT {
                     .doesNotContain(token, "Cannot serialize");
         }
         assertThat(new WebPage(port, "/actuator/beans").read())
-                .contains("carabinerLockProvider", "carabinerAsyncClient");
+                .contains("carabinerLockProvider")
+                .doesNotContain("carabinerAsyncClient");
     }
 
     private ConsumerProcess start(InitCluster cluster, List<String> jars, String boot) throws IOException {

@@ -8,6 +8,7 @@ import io.vertx.core.Future;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -121,12 +122,15 @@ public final class ThreeMembers implements AutoCloseable {
 
     /**
      * Starts the member with this index again, after it has left or died, under its old name and
-     * cluster address.
+     * addresses.
      */
     public void restart(int index) throws Exception {
         awaitForgotten(options.get(index).cluster().port().number());
+        int httpPort = URI.create(members.get(index).http()).getPort();
         members.set(
-                index, Carabiner.join(new VertxOptions(), options.get(index)).await(60, TimeUnit.SECONDS));
+                index,
+                Carabiner.join(new VertxOptions(), options.get(index).with("http.port", Integer.toString(httpPort)))
+                        .await(60, TimeUnit.SECONDS));
     }
 
     /**

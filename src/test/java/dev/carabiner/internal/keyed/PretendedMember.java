@@ -43,7 +43,8 @@ final class PretendedMember {
     PretendedMember(Vertx vertx, String id, PretendedNetwork network) {
         this.vertx = (VertxInternal) vertx;
         this.id = id;
-        this.messaging = new KeyedMessaging(this.vertx, id, ring, network.end(id), EntityObserver.NONE);
+        this.messaging = new KeyedMessaging(
+                this.vertx, id, ring, network.end(id), EntityObserver.NONE, vertx.getOrCreateContext());
         this.sender = this.vertx.createEventLoopContext();
     }
 
