@@ -1,6 +1,6 @@
 /** JSON that keeps large integers. Node 20 has neither `JSON.rawJSON` nor the source text in a reviver. */
 
-import { badRequest } from './base.js';
+import { warnOnce } from './trouble.js';
 
 /** Begins a string that stands for a number. It never leaves the process, so no message can contain it. */
 const NUMBER_MARK = `number${Math.random().toString(36).slice(2)}:`;
@@ -10,18 +10,13 @@ const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[-+.\deE]*/g;
 /**
  * A replacer for the values of a message that `JSON.stringify` would refuse or change. Pass its text to `unmarkNumbers`.
  *
- * @this {Record<string, unknown>}
  * @param {string} key
  * @param {unknown} value
  * @returns {unknown}
  */
 export function exactly(key, value) {
-  const original = this[key]; // Before `toJSON`, which a Buffer has.
-  if (original instanceof Uint8Array) {
-    return btoa(Array.from(original, byte => String.fromCharCode(byte)).join(''));
-  }
   if (typeof value === 'number' && !Number.isFinite(value)) {
-    throw badRequest(`${key}: ${value} (expected: a finite number)`);
+    warnOnce(`${key}: ${value} (expected: a finite number); it is sent as null`);
   }
   if (typeof value === 'bigint') {
     return NUMBER_MARK + value;

@@ -67,6 +67,7 @@ export class Link {
   #calls = new Map();
   #draining = new DrainingCalls();
   #hasRounded = false;
+  #marksLostQuorum = false;
   /** That of the present socket, while it is up. */
   #window = null;
   #heardAt = 0;
@@ -301,7 +302,9 @@ export class Link {
     const { code = 'internal', message = 'no reason given', details } = error ?? {};
     const stated = { ...detailsInMessage(code, message), ...details };
     const failure = new CarabinerError(code, message, call?.repeated ? { ...stated, repeated: true } : stated);
-    const concernsEntities = 'delivered' in failure.details && !failure.details.noQuorum;
+    const concernsEntities = this.#marksLostQuorum
+      ? 'delivered' in failure.details && !failure.details.noQuorum
+      : failure.details.loadFailed;
     if (failure.code !== 'unavailable' || isTooOld(failure) || concernsEntities) {
       this.#refusals = 0;
     } else if (this.#refusals++ === 0) {
@@ -473,6 +476,7 @@ export class Link {
   #welcomed(welcome) {
     this.#cancelTimeout();
     this.#up = true;
+    this.#marksLostQuorum = welcome.features?.includes('cluster.health') ?? false;
     this.#lastUrl = this.#addresses.current;
     this.#credentialRefusals.forget();
     this.#downAt = null;

@@ -69,7 +69,7 @@ export class TroubleLog {
 }
 
 /** @type {Set<string>} */
-const warnedOptions = new Set();
+const warned = new Set();
 const WARNED_LIMIT = 100;
 
 /**
@@ -82,10 +82,14 @@ const WARNED_LIMIT = 100;
 export function warnOfIgnored(call, options, known) {
   const given = typeof options === 'string' ? ['(a string)'] : Object.keys(options ?? {});
   for (const key of given.filter(each => !known.includes(each))) {
-    const warning = `${call} ignores the option ${key} (expected: ${known.join(', ')})`;
-    if (!warnedOptions.has(warning) && warnedOptions.size < WARNED_LIMIT) {
-      warnedOptions.add(warning);
-      console.warn('%s', warning);
-    }
+    warnOnce(`${call} ignores the option ${key} (expected: ${known.join(', ')})`);
+  }
+}
+
+/** @param {string} warning */
+export function warnOnce(warning) {
+  if (!warned.has(warning) && warned.size < WARNED_LIMIT) {
+    warned.add(warning);
+    console.warn('%s', warning);
   }
 }

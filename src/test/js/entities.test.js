@@ -95,7 +95,7 @@ test('a member that leaves still replies, and what it has refused follows in the
 
 test('a type without a host costs no connection', async t => {
   const members = new Members();
-  members.welcome = { ...members.welcome, members: ['http://b:8080'] };
+  members.welcome = { ...members.welcome, members: ['http://b:8080'], features: ['cluster.health'] };
   members.on['entity.request'] = () => {
     throw { code: 'unavailable', details: { delivered: false } };
   };
@@ -112,15 +112,16 @@ test('no value changes unnoticed', async t => {
   const warn = t.mock.method(console, 'warn', () => {});
   const members = new Members();
   const client = await connected(t, members);
-  const message = [7n, new Set([1]), new Map([['a', 1]]), Buffer.from([251, 255])];
+  const message = [7n, new Set([1]), new Map([['a', 1]])];
   const replies = [true, false, false].map(bigint => client.request('e', 'k', message, { bigint }));
   for (const { id } of members.asked('entity.request')) {
     members.socket.onmessage({ data: `{"id":${id},"ok":true,"result":{"reply":[1234567890123456789,"1234567890123456789",1]}}` });
   }
 
-  assert.deepEqual(members.asked('entity.request')[0].args.message, [7, [1], { a: 1 }, '+/8=']);
+  assert.deepEqual(members.asked('entity.request')[0].args.message, [7, [1], { a: 1 }]);
   assert.deepEqual(await replies[0], [1234567890123456789n, '1234567890123456789', 1]);
   assert.equal(typeof (await replies[1])[0], 'number');
   assert.equal(warn.mock.callCount(), 1);
-  await assert.rejects(client.request('e', 'k', { bonus: NaN }), /bonus: NaN/);
+  watched(client.request('e', 'k', { bonus: NaN }));
+  assert.match(warn.mock.calls[1].arguments[1], /bonus: NaN/);
 });

@@ -82,14 +82,17 @@ final class OwnerSearch implements MemberSocket.Listener {
 
     @Override
     public void onMessage(MemberSocket socket, String text) {
-        if (found) {
-            return;
-        }
         ServerMessage message;
         try {
             message = ServerMessage.parse(text);
         } catch (IllegalArgumentException garbled) {
             next();
+            return;
+        }
+        if (found) {
+            if (message instanceof ServerMessage.Event event && event.name().equals(LeavingEvent.NAME)) {
+                close();
+            }
             return;
         }
         greetings.add(text);

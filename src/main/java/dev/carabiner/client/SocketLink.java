@@ -11,6 +11,7 @@ import dev.carabiner.internal.protocol.LeavingEvent;
 import dev.carabiner.internal.protocol.LockFailures;
 import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.RequestFrame;
+import dev.carabiner.internal.protocol.WelcomeDocument;
 import dev.carabiner.internal.vertx.CallerPromise;
 import dev.carabiner.internal.vertx.Contexts;
 import io.vertx.core.Context;
@@ -441,11 +442,16 @@ final class SocketLink {
         @Override
         public Boolean failure(ServerMessage.Failure message) {
             message.id().flatMap(calls::remove).ifPresent(call -> call.refuse(message.failure()));
-            // What one type of entities lacks is no reason to leave the member.
-            JsonObject details = message.failure().details();
             return message.failure().code() == ErrorCode.UNAVAILABLE
                     && !LockFailures.isFormatTooOld(message.failure())
-                    && (!details.containsKey(EntityArgs.DELIVERED) || details.containsKey(LockFailures.NO_QUORUM));
+                    && !concernsOnlyEntities(message.failure().details());
+        }
+
+        /** What one type lacks is no reason to leave a member. One without a health check does not mark a lost quorum either. */
+        private boolean concernsOnlyEntities(JsonObject details) {
+            return WelcomeDocument.offers(welcome(), Op.CLUSTER_HEALTH.label())
+                    ? details.containsKey(EntityArgs.DELIVERED) && !details.containsKey(LockFailures.NO_QUORUM)
+                    : details.containsKey(EntityArgs.LOAD_FAILED);
         }
 
         @Override

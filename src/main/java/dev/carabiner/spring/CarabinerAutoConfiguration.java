@@ -1,5 +1,6 @@
 package dev.carabiner.spring;
 
+import dev.carabiner.client.AsyncClient;
 import dev.carabiner.client.BlockingClient;
 import dev.carabiner.internal.vertx.LibraryVersions;
 import java.util.Locale;

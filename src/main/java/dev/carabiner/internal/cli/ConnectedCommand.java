@@ -5,6 +5,7 @@ import dev.carabiner.LockException;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.client.CarabinerClient;
 import dev.carabiner.client.ClientOptions;
+import dev.carabiner.client.ClientState;
 import dev.carabiner.internal.cli.log.ProcessLog;
 import dev.carabiner.internal.cli.terminal.ExitStatus;
 import dev.carabiner.internal.cli.terminal.Terminal;

@@ -1,11 +1,7 @@
 package dev.carabiner.internal.gateway;
 
-import dev.carabiner.internal.vertx.Contexts;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.ScheduledFuture;
-import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.protocol.Op;
-import dev.carabiner.internal.vertx.ContextTimers;
+import dev.carabiner.internal.vertx.Contexts;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -13,6 +9,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /** The messages that a gateway has passed on to entities, until each has its response. Owned by one context. */
 public final class EntityReplies {
@@ -40,13 +37,11 @@ public final class EntityReplies {
 
     /** Completes when those that are pending now have their responses, or after the timeout. */
     public Future<Void> await(Context context, Duration timeout) {
-        if (ids.isEmpty()) { return Future.succeededFuture(); } Promise<Void> over = Promise.promise();
-// A timer of the verticle would end with it, and it is about to stop.
-ScheduledFuture<?> timer = Contexts.eventLoop(context).schedule(() -> Contexts.run(context, over::tryComplete, over::tryComplete), timeout.toMillis(), TimeUnit.MILLISECONDS);
-        Future.join(ids.keySet().stream().map(Promise::future).toList()).onComplete(all -> {
-            timer.cancel(false);
-            over.tryComplete();
-        });
-        return over.future();
+        if (ids.isEmpty()) {
+            return Future.succeededFuture();
+        }
+        Promise<Void> over = Contexts.promise(context);
+        Future.join(ids.keySet().stream().map(Promise::future).toList()).onComplete(all -> over.complete());
+        return over.future().timeout(timeout.toMillis(), TimeUnit.MILLISECONDS).otherwiseEmpty();
     }
 }

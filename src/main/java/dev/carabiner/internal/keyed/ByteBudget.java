@@ -1,5 +1,7 @@
 package dev.carabiner.internal.keyed;
 
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Bounds what waits in the queue of a context, in number and in bytes. Thread-safe. */
@@ -9,6 +11,7 @@ final class ByteBudget {
     private static final int OVERHEAD = 512;
 
     private final AtomicLong used = new AtomicLong();
+    private final Map<String, Long> usedByKey = new ConcurrentHashMap<>();
 
     /**
      * Takes what a message of this length needs. Returns false, and takes nothing, if too
@@ -25,5 +28,20 @@ final class ByteBudget {
     /** Gives back what a message took. */
     void free(int length) {
         used.addAndGet(-length - OVERHEAD);
+    }
+
+    /** As {@link #take(int)}, but leaves a tenth to the other keys. */
+    boolean take(String key, int length) {
+        boolean fits = usedByKey.getOrDefault(key, 0L) < BYTES - BYTES / 10 && take(length);
+        if (fits) {
+            usedByKey.merge(key, (long) length + OVERHEAD, Long::sum);
+        }
+        return fits;
+    }
+
+    void free(String key, int length) {
+        free(length);
+        usedByKey.computeIfPresent(
+                key, (same, bytes) -> bytes == (long) length + OVERHEAD ? null : bytes - length - OVERHEAD);
     }
 }

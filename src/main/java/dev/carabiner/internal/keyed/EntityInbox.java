@@ -59,7 +59,7 @@ final class EntityInbox {
 
     /** Accepts a message on any thread, and keeps the order of those from one thread. */
     void offer(KeyedDelivery delivery) {
-        if (!unanswered.take(delivery.content().bytes())) {
+        if (!unanswered.take(delivery.key(), delivery.content().bytes())) {
             delivery.sender().fail(REFUSED, "too many bytes of messages wait at the host (expected: fewer in flight)");
             return;
         }
@@ -99,7 +99,7 @@ final class EntityInbox {
             try {
                 call = reader.read(delivery);
             } catch (RuntimeException unreadable) {
-                unanswered.free(delivery.content().bytes());
+                unanswered.free(delivery.key(), delivery.content().bytes());
                 delivery.fail(ErrorCode.BAD_REQUEST.status(), String.valueOf(unreadable.getMessage()));
                 return;
             }
@@ -154,7 +154,7 @@ final class EntityInbox {
 
         @Override
         public void answer(AsyncResult<?> outcome) {
-            unanswered.free(delivery.content().bytes());
+            unanswered.free(delivery.key(), delivery.content().bytes());
             Runnable explicit = answered.get();
             try {
                 if (explicit != null) {
@@ -173,7 +173,7 @@ final class EntityInbox {
 
         @Override
         public void fail(EntityMessage.Failure how, String why) {
-            unanswered.free(delivery.content().bytes());
+            unanswered.free(delivery.key(), delivery.content().bytes());
             long version = member.routes().version();
             switch (how) {
                 case MOVED -> KeyedRefusals.tell(delivery.sender(), KeyedRefusals.unavailable(why, version));

@@ -28,18 +28,20 @@ final class RequestShares {
      * @throws OperationFailure {@code too_many}
      */
     Runnable take(String subject, String entity, String key, int bytes) {
+        long cost = Math.max(bytes, LEAST_BYTES);
         List<Party> parties = List.of(
                 new Party("from this subject to this key", 3, List.of(subject, entity, key)),
                 new Party("from this subject to this type", 5, List.of(subject, entity)),
                 new Party("from this subject", 9, List.of(subject)),
+                new Party("to this key", 19, List.of(entity, key)),
                 new Party("to this type", 49, List.of(entity)));
         for (Party party : parties) {
-            if (held.getOrDefault(party, 0L) >= party.factor() * free) {
+            if (held.getOrDefault(party, 0L) >= party.factor() * (free - cost)) {
                 throw LockFailures.saturated("messages for entities at this member: too many " + party.what()
                         + " (expected: fewer in flight)");
             }
         }
-        long cost = Math.max(bytes, LEAST_BYTES);
+
         add(parties, cost);
         return () -> add(parties, -cost);
     }

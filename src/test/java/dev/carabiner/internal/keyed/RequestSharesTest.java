@@ -25,9 +25,23 @@ final class RequestSharesTest {
         assertThat(flood(i -> shares.take("a", "slow", "key", 10))).isBetween(7_400, 7_600);
         assertThat(flood(i -> shares.take("a", "slow", "key" + i, 10))).isGreaterThan(500);
         assertThat(flood(i -> shares.take("b" + i, "slow", "key", 10))).isGreaterThan(1_000);
+        assertThat(flood(i -> shares.take("c", "slow", "other", 10))).isGreaterThan(100);
         assertThat(flood(i -> shares.take("c", "quick", "key", 10))).isGreaterThan(100);
 
         taken.forEach(Runnable::run);
         assertThat(flood(i -> shares.take("a", "slow", "key", 1 << 20))).isEqualTo(24);
+    }
+
+    @Test
+    void bytesAtAHost_ofOneKey_leaveRoomForAnother() {
+        ByteBudget budget = new ByteBudget();
+
+        assertThat(IntStream.range(0, 64)
+                        .filter(i -> budget.take("hung", 1 << 20))
+                        .count())
+                .isEqualTo(58);
+        assertThat(budget.take("other", 1 << 20)).isTrue();
+        budget.free("hung", 1 << 20);
+        assertThat(budget.take("hung", 1 << 20)).isTrue();
     }
 }

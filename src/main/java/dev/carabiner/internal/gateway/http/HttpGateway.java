@@ -153,7 +153,7 @@ public final class HttpGateway {
 
     /**
      * Stops taking requests. Requests in progress are answered, waits with {@code unavailable}.
-     * Completes when all have been answered, or after 2 s.
+     * Completes when all have been answered, or after 10 s.
      */
     public Future<Void> close() {
         closing = true;
