@@ -91,12 +91,12 @@ final class OutageMutants {
             Mutant.of(
                     "restore: a falling floor goes unnoticed",
                     "It shows a fork without timelines.",
-                    failing("RestoreTest#restoredHistory_beforeFormatSix_givesWayAndTakesItsTokensAlong"),
+                    failing("ForkCheckTest#floor_thatFalls_isAForkAndRestrictsVotes"),
                     edit("ForkCheck", "next.floor() >= known.floor()", "true")),
             Mutant.of(
                     "restore: the loser of a fork votes at once",
                     "It has forgotten its votes in the other history.",
-                    failing("RestoreTest#restoredHistory_beforeFormatSix_givesWayAndTakesItsTokensAlong"),
+                    failing("ForkCheckTest#floor_thatFalls_isAForkAndRestrictsVotes"),
                     edit("ForkCheck", "restart.onFork(environment.ticker().nanoTime());", "")),
             Mutant.of(
                     "restore: the losing journal is dropped",
