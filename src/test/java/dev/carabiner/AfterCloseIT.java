@@ -53,7 +53,8 @@ final class AfterCloseIT {
             "EntityType",
             "EntityTester");
 
-    private static final Pattern NEVER_FAILS = Pattern.compile(".*\\.(close|closed|cancel|withdraw|unregister)");
+    private static final Pattern NEVER_FAILS =
+            Pattern.compile(".*\\.(close|closed|cancel|withdraw|unregister|checkHealth)");
     private static final Pattern MAY_SUCCEED = Pattern.compile(".*\\.lost");
 
     /** These return the future that they returned before, whose context may have ended. */

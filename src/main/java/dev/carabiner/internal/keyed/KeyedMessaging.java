@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -256,7 +257,11 @@ public final class KeyedMessaging {
 
     /** Repeats a task on a context that the application cannot block. Returns what ends that. */
     Runnable everySecond(Runnable task) {
-        long timer = Contexts.setPeriodic(watchdog, 1_000, tick -> task.run());
-        return () -> watchdog.owner().cancelTimer(timer);
+        try {
+            long timer = Contexts.setPeriodic(watchdog, 1_000, tick -> task.run());
+            return () -> watchdog.owner().cancelTimer(timer);
+        } catch (RejectedExecutionException closed) {
+            return () -> {};
+        }
     }
 }
