@@ -281,7 +281,9 @@ public final class CarabinerClient {
 
     /** Asks the member whether it can serve locks. Takes no lock, completes within 2 s, and never fails. */
     public Future<ClientHealth> checkHealth() {
-        return Future.fromCompletionStage(health.run(), link.context().owner().getOrCreateContext());
+        CallerPromise<ClientHealth> checked = CallerPromise.here(link.context().owner());
+        Future.fromCompletionStage(health.run()).onComplete(checked);
+        return checked.future();
     }
 
     HealthCheck health() {
