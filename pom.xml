@@ -1571,9 +1571,12 @@
                     <include>dev/carabiner/LockOptions.java</include>
                     <include>dev/carabiner/Participant.java</include>
                     <include>dev/carabiner/Partitions.java</include>
+                    <include>dev/carabiner/Registration.java</include>
                     <include>dev/carabiner/client/AsyncClient.java</include>
                     <include>dev/carabiner/client/BlockingClient.java</include>
+                    <include>dev/carabiner/client/ClientHealth.java</include>
                     <include>dev/carabiner/client/ClientOptions.java</include>
+                    <include>dev/carabiner/client/ClientState.java</include>
                     <include>dev/carabiner/micrometer/LockMetrics.java</include>
                     <include>dev/carabiner/shedlock/CarabinerLockProvider.java</include>
                   </sourceFileIncludes>
