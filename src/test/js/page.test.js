@@ -22,6 +22,7 @@ async function connected(options = {}) {
 /** Connects in a page. Returns a function that leaves the page. */
 async function opened(context, options) {
   const fire = page(context);
+  context.mock.method(globalThis, 'fetch', () => Promise.reject(new TypeError('offline')));
   await connected(options);
   return () => fire('pagehide');
 }

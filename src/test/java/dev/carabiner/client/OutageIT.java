@@ -74,7 +74,7 @@ final class OutageIT {
         try (BlockingClient client = BlockingClient.connect(inBackground())) {
             TestCluster.awaitUntil("the refusal", () -> client.state() == ClientState.UNAUTHENTICATED);
             assertThat(client.checkHealth().reason()).contains("401");
-            assertThatThrownBy(() -> client.locks().acquire("jobs")).hasMessageContaining("401");
+            assertThatThrownBy(() -> client.locks().tryAcquire("jobs")).hasMessageContaining("401");
 
             member.refuse(0);
             TestCluster.awaitUntil("a connection", () -> client.state() == ClientState.CONNECTED);

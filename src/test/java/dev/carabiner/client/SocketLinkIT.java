@@ -215,7 +215,7 @@ final class SocketLinkIT {
     void open_aNameWithAnUnderscore_sendsItAsTheHost() {
         Vertx resolving = Vertx.vertx(new VertxOptions()
                 .setAddressResolverOptions(
-                        new AddressResolverOptions().setHostsValue(Buffer.buffer("127.0.0.1 shop_locks.1\\n"))));
+                        new AddressResolverOptions().setHostsValue(Buffer.buffer("127.0.0.1 shop_locks.1\n"))));
         try {
             String host = "shop_locks.1:" + first.port();
             assertThat(TestCluster.await(
