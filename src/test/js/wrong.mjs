@@ -110,7 +110,10 @@ const WRONG = {
         if (message.op === 'auth' && (token ??= message.args.token) !== message.args.token) {
           for (let i = 0; i < 15; i++) {
             const socket = new WebSocket(url, ['carabiner.v1']);
-            socket.onmessage = () => socket.send(JSON.stringify({ ...message, args: { token } }));
+            socket.onmessage = () => {
+              socket.send(JSON.stringify({ ...message, args: { token } }));
+              socket.onmessage = () => socket.close();
+            };
           }
         }
         return message;
