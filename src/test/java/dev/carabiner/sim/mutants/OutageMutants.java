@@ -41,7 +41,7 @@ final class OutageMutants {
             Mutant.of(
                     "restore: the journal forgets the format",
                     "The first leader cannot read it from the registers.",
-                    failing("RestoreTest#history_inALaterGeneration_givesWayToTheRestoredOne"),
+                    failing("JournalContentTest#format_ofTheCluster_survivesARestart"),
                     edit("JournalStorage", "this.format = content.format();", "this.format = OptionalInt.empty();")),
             Mutant.of(
                     "restore: a single voter begins a timeline",

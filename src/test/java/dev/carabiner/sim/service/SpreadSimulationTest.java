@@ -43,7 +43,7 @@ class SpreadSimulationTest {
     /** Ends at the first violation, which suits the mutants. */
     @Test
     void seeds_thatCatchTheMutants_areClean() {
-        LongStream.of(1, 2, 3, 7, 8, 9, 11, 13, 26)
+        LongStream.of(1, 2, 3, 7, 8, 9, 11, 12, 13, 26, 51)
                 .forEach(seed -> assertThat(failureOf(seed)).isEmpty());
     }
 
