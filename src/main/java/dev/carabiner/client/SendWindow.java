@@ -30,7 +30,7 @@ final class SendWindow {
     static final int SIZE = 200;
 
     /** A member stops reading at 1,000 pending releases and cancels, and then misses renewals. */
-    static final int RELEASE_LIMIT = 400;
+    static final int RELEASE_LIMIT = 480;
 
     // The priorities of calls, the highest first. Each is an index into the queues.
     private static final int RENEWAL = 0;
