@@ -45,7 +45,7 @@ final class JournalMonitor implements JournalListener {
             LOG.log(
                     Level.WARNING,
                     "data.dir: a sync in {0} took {1} ms (expected: less than 100 ms); a leader on so slow a disk"
-                            + " gives way to another voter",
+                            + " gives way to another voter. A lack of processor time also slows syncs",
                     directory,
                     Long.toString(Duration.ofNanos(nanos).toMillis()));
         }
