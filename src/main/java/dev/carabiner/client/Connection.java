@@ -172,9 +172,7 @@ final class Connection implements MemberSocket.Listener {
                         guarded(() -> socket.connect(
                                 rotation.choose(resolved),
                                 currentOptions,
-                                offersSubprotocol
-                                        ? List.of(Discovery.SUBPROTOCOL, LeavingEvent.SUBPROTOCOL)
-                                        : List.of()));
+                                offersSubprotocol ? Discovery.OFFERED : List.of()));
                     }
                 })
                 .onFailure(unknown -> ended(socket, CloseReason.of(unknown)));

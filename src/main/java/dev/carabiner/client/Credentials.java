@@ -28,11 +28,11 @@ final class Credentials {
         return lastSent;
     }
 
+    /** Whether handshakes carry a credential. */
     boolean exist() {
         return source.isPresent() || options.credential().isPresent();
     }
 
-    /** Whether handshakes carry a credential. */
     /** Whether the current credential differs from the one sent last. */
     boolean isThereAnother() {
         try {

@@ -1,5 +1,6 @@
 package dev.carabiner.client;
 
+import dev.carabiner.internal.protocol.LeavingEvent;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -14,6 +15,9 @@ import java.util.stream.Stream;
 final class Discovery {
     /** A member sends {@link #WELCOME} to a client that offers this subprotocol. */
     static final String SUBPROTOCOL = "carabiner.v1";
+
+    /** The subprotocols that a handshake offers. */
+    static final List<String> OFFERED = List.of(SUBPROTOCOL, LeavingEvent.SUBPROTOCOL);
 
     static final String WELCOME = "welcome";
     /** The events that come with the subprotocol. They are not meant for the user's listeners. */

@@ -74,7 +74,7 @@ final class OwnerSearch implements MemberSocket.Listener {
         opened++;
         MemberSocket socket = MemberSocket.begin(sockets.of(address), address, options, this);
         spare = Optional.of(socket);
-        socket.connect(ip, options, List.of(Discovery.SUBPROTOCOL, LeavingEvent.SUBPROTOCOL));
+        socket.connect(ip, options, Discovery.OFFERED);
     }
 
     @Override
