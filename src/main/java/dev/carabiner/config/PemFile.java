@@ -48,6 +48,10 @@ public record PemFile(String key, Path path) {
         return new InvalidOptionException(message(expected));
     }
 
+    InvalidOptionException refused(String expected, Throwable cause) {
+        return new InvalidOptionException(message(expected), cause);
+    }
+
     private String message(String expected) {
         return key + ": " + path + " (expected: " + expected + ")";
     }

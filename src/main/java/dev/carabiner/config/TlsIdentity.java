@@ -54,9 +54,11 @@ public final class TlsIdentity {
             own.checkValidity();
         } catch (CertificateException notNow) {
             throw files.certificate()
-                    .refused("a certificate that is valid now; this one is valid from "
-                            + own.getNotBefore().toInstant() + " to "
-                            + own.getNotAfter().toInstant());
+                    .refused(
+                            "a certificate that is valid now; this one is valid from "
+                                    + own.getNotBefore().toInstant() + " to "
+                                    + own.getNotAfter().toInstant(),
+                            notNow);
         }
         if (!belongTogether(key, own.getPublicKey())) {
             throw files.key()
@@ -131,6 +133,16 @@ public final class TlsIdentity {
     /** Returns the certificate and those of its issuers, as PEM. */
     public String certificatePem() {
         return PemCertificates.text(chain);
+    }
+
+    /** Returns the certificate and those of its issuers. */
+    public List<X509Certificate> chain() {
+        return chain;
+    }
+
+    /** Returns the certificates of the trusted CAs. */
+    public List<X509Certificate> authorities() {
+        return authorities.orElse(List.of());
     }
 
     /** Returns the private key, as PKCS#8 in PEM. */

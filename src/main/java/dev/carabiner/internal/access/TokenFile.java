@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
@@ -47,12 +48,13 @@ public final class TokenFile {
     private TokenFile() {}
 
     /**
-     * Checks that members can use a file with this content.
+     * Returns the subject of each hash in a file.
      *
-     * @throws IllegalArgumentException as {@link #parse} does
+     * @throws IllegalArgumentException if a member could not use the file
      */
-    public static void check(byte[] content) {
-        TokenFile unused = parse(FileText.of(content).text());
+    public static Map<String, String> subjects(byte[] content) {
+        return parse(FileText.of(content).text()).entries.stream()
+                .collect(Collectors.toMap(TokenEntry::hash, TokenEntry::subject));
     }
 
     /**
@@ -238,5 +240,22 @@ public final class TokenFile {
 
     private static String index(String hash) {
         return hash.substring(0, Math.min(hash.length(), "sha256:".length() + 16));
+    }
+
+    /** Is the same for files that admit the same callers, whatever their order and comments. */
+    String digest() {
+        return ApiToken.hash(entries.stream()
+                .map(entry -> String.join(
+                        "\n",
+                        entry.hash(),
+                        entry.subject(),
+                        entry.expires().map(Instant::toString).orElse(""),
+                        entry.scopes().all().stream()
+                                .map(Scope::toString)
+                                .sorted()
+                                .distinct()
+                                .collect(Collectors.joining("\t"))))
+                .sorted()
+                .collect(Collectors.joining("\n")));
     }
 }

@@ -12,6 +12,7 @@ import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -22,17 +23,17 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         versionProvider = ManifestVersion.class,
         description = {
-            "Writes the certificates, settings and systemd units of a production cluster.",
+            "Writes the certificates, settings, units and firewall rules of a production cluster.",
             "",
-            "Prints the next steps. A later run replaces no key or settings: it adds new hosts and missing files,"
+            "Prints the next steps. A later run keeps your edits: it adds, moves or removes hosts, adds missing files,"
                     + " and refreshes each host's copies of tokens.yaml and ca.pem. It remembers the flags of the first"
                     + " run, except --days.",
             ""
         },
         exitCodeListHeading = "%nExit status:%n",
         exitCodeList = {
-            "0:the folder is complete",
-            "1:keytool failed, or a file could not be read or written",
+            "0:done; the output names what was skipped",
+            "1:the folder would not work, keytool failed, or a file could not be read or written",
             "64:invalid host, flag or folder; nothing was written"
         })
 final class InitCommand implements Callable<Integer> {
@@ -45,7 +46,7 @@ final class InitCommand implements Callable<Integer> {
             index = "1..*",
             paramLabel = "[NAME=]HOST",
             description = "Name of a member, and the DNS name or IP address of its host in your private network."
-                    + " A new cluster needs at least three.")
+                    + " A new cluster needs at least three. An old NAME gets a new address.")
     private List<String> hosts = List.of();
 
     @Option(
@@ -80,6 +81,12 @@ final class InitCommand implements Callable<Integer> {
     @Option(names = "--renew", description = "Gives every host a new certificate and key, from the same CA.")
     private boolean renew;
 
+    @Option(
+            names = "--remove",
+            paramLabel = "NAME",
+            description = "Takes a host out of all files, by its name or address. May be repeated.")
+    private List<String> removed = List.of();
+
     private final Terminal terminal;
 
     InitCommand(Terminal terminal) {
@@ -95,12 +102,11 @@ final class InitCommand implements Callable<Integer> {
             Path root = Layout.directory("DIR", directory);
             ClusterFolder folder = new ClusterFolder(root);
             Layout layout = layout(folder.layout().orElseGet(() -> defaults(root)));
-            folder.complete(new ClusterFolder.Wish(
-                            hosts.stream().map(Host::parse).toList(), layout, days, renew))
-                    .lines()
-                    .forEach(line -> terminal.out().println(TextTable.printable(line)));
+            ClusterFolder.Outcome outcome = folder.complete(new ClusterFolder.Wish(
+                    hosts.stream().map(Host::parse).toList(), removed, layout, httpNames, days, renew));
+            outcome.report().lines().forEach(line -> terminal.out().println(TextTable.printable(line)));
             terminal.out().flush();
-            return ExitStatus.OK;
+            return outcome.works() ? ExitStatus.OK : ExitStatus.FAILED;
         } catch (IllegalArgumentException mistake) {
             terminal.complain(TextTable.printable(Terminal.reason(mistake).replace('\n', ' ')));
             return ExitStatus.USAGE;
@@ -119,7 +125,11 @@ final class InitCommand implements Callable<Integer> {
     private Layout layout(Layout defaults) {
         return new Layout(
                 cluster.orElse(defaults.cluster()),
-                httpNames.isEmpty() ? defaults.httpNames() : httpNames,
+                httpNames.isEmpty() || renew
+                        ? Stream.concat(defaults.httpNames().stream(), httpNames.stream())
+                                .distinct()
+                                .toList()
+                        : httpNames,
                 installDir.map(text -> Layout.directory("--install-dir", text)).orElse(defaults.installDir()),
                 dataDir.map(text -> Layout.directory("--data-dir", text)).orElse(defaults.dataDir()));
     }

@@ -73,7 +73,7 @@ final class TlsFlags {
     private static Optional<PemFile> fromVariable(String variable, Map<String, String> environment) {
         return Optional.ofNullable(environment.get(variable))
                 .filter(name -> !name.isBlank())
-                .map(name -> file(variable, name));
+                .map(name -> file(variable, name.replaceFirst("\r$", ""))); // From a file of Windows.
     }
 
     private static PemFile file(String origin, String name) {

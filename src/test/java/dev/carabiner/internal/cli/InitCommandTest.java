@@ -72,7 +72,7 @@ class InitCommandTest {
     @Test
     void firstRun_writesFilesThatOnlyTheOwnerReads() throws IOException {
         assertThat(before.keySet())
-                .hasSize(20)
+                .hasSize(21)
                 .contains("admin.env", "ca-key.pem", "ca.pem", "init.json", "tokens.yaml")
                 .containsAll(filesOf("a"));
         for (Path path : walk(shared.resolve("shop"))) {
@@ -92,7 +92,7 @@ class InitCommandTest {
         assertThat(String.join("\n", first.out()))
                 .contains("c/member.pem", "expire on", "\n1. ", "install -d -o carabiner -m 700 /srv/NAME", "\n2. ")
                 .contains("systemctl enable", "\n3. ", "admin.env && carabiner cluster", "5801 has no encryption")
-                .doesNotContain(token, "PRIVATE", "Copy each changed file");
+                .doesNotContain(token, "PRIVATE", "Copy each changed");
         assertThat(before).allSatisfy((file, text) -> {
             assertThat(text.contains(token)).as(file).isEqualTo(file.equals("admin.env"));
             assertThat(text.contains("PRIVATE KEY")).as(file).isEqualTo(file.matches("ca-key.pem|./member.pem"));
@@ -118,7 +118,9 @@ class InitCommandTest {
 
     @Test
     void secondRun_withTheSameArguments_changesNothing() throws IOException {
-        assertThat(init(root, FIRST_RUN).out()).singleElement().asString().startsWith("Nothing to write");
+        assertThat(init(root, FIRST_RUN).out())
+                .asString()
+                .contains("Nothing to write", "no fixed IP address: [db.example.org]");
         assertThat(changed()).isEmpty();
     }
 
@@ -130,7 +132,7 @@ class InitCommandTest {
                 CommandRun.of(Map.of(), "token", "billing", "--scope", "lock:write", "--file", root + "/tokens.yaml");
         before = contents();
 
-        assertThat(init(root, "").out()).anyMatch(line -> line.startsWith("Copy each changed file"));
+        assertThat(init(root, "").out()).anyMatch(line -> line.contains("Copy each changed"));
 
         assertThat(changed()).containsExactly("a/tokens.yaml", "b/tokens.yaml", "c/tokens.yaml");
         assertThat(root.resolve("c/tokens.yaml")).content().contains("billing", "admin");
@@ -151,7 +153,7 @@ class InitCommandTest {
     void newHost_getsTheFirstRunsFlagsAndJoin_andChangesNoOtherHost() throws Exception {
         assertThat(init(root, "d=10.0.0.4").status()).isZero();
 
-        assertThat(changed()).containsExactlyElementsOf(filesOf("d"));
+        assertThat(changed()).containsAll(filesOf("d")).contains("init.json").hasSize(6);
         assertThat(settings("d").cluster().join())
                 .isEqualTo(settings("a").cluster().join());
         assertThat(settings("d").dataDir()).hasValue(Path.of("/srv/d"));
@@ -198,9 +200,12 @@ class InitCommandTest {
             my x | h i j                              | --cluster: my x (expected:
             .    | h i j                              | (expected: a new or empty folder
             shop/ca.pem | h i j                       | (expected: a new or empty folder
-            shop | a=10.0.0.9                         | than a=10.0.0.1
+            shop | d=10.0.0.1                         | than a=10.0.0.1
+            shop | --remove a                         | (expected: at least 3 voters
+            shop | a=10.0.0.8 b=10.0.0.9              | change one host at a time
+            shop | --remove x                         | --remove: x (expected:
             shop | d=10.0.0.4 --cluster other         | --cluster: other (expected: shop
-            shop | --renew --http-name lb             | (expected: a new host too
+            shop | --http-name lb                     | (expected: --renew or a new host too
             """)
     void mistake_isRefusedBeforeAnythingIsWritten(String folder, String arguments, String complaint)
             throws IOException {
@@ -213,6 +218,7 @@ class InitCommandTest {
             ca-key.pem       | garbage  | ca-key.pem (expected: PEM
             tokens.yaml      |          | tokens.yaml: missing (expected:
             tokens.yaml      | tokens:x | tokens.yaml: line 1
+            other-members.txt | app.test | app.test (expected: one IP address
             init.json        | {}       | init.json (expected:
             b/carabiner.yaml | nme: b   | nme: b (expected: a known key
             d/notes.txt      | mine     | NAME: d (expected: a name that nothing else has
@@ -227,6 +233,113 @@ class InitCommandTest {
         }
 
         assertRefused(root, "d=10.0.0.4", complaint);
+    }
+
+    @Test
+    void newAddress_reachesEveryFile_keepsEdits_andAllowsAFirewall() throws Exception {
+        edit("a/carabiner.yaml", "port: 5801", "port: 5802");
+        edit(
+                "a/carabiner.yaml",
+                "[\"10.0.0.1:5901\",\"db.example.org:5901\",\"[fd00::3]:5901\"]",
+                "\n  - 10.0.0.1\n  - db.example.org\n  - '[fd00:0::3]' # mine");
+        edit("a/carabiner.yaml", "\n", "\r\n");
+        edit("admin.env", "\n", "\r\n");
+        Files.writeString(root.resolve("other-members.txt"), "\ufeff10.1.0.0/24 # shop\r\n");
+
+        assertThat(init(root, "b=10.0.0.2").out())
+                .asString()
+                .containsSubsequence(
+                        "Drain b=db.example.org",
+                        "stays valid",
+                        "Load the new rules on a, c",
+                        "Start the member",
+                        "Restart a, c");
+
+        assertThat(contents().values()).noneMatch(text -> text.contains("db.example.org"));
+        assertThat(names("b")).contains("10.0.0.2");
+        assertThat(root.resolve("a/carabiner.yaml")).content().contains("\"10.0.0.2:5901\"] # mine\r\n");
+        assertThat(root.resolve("admin.env"))
+                .content()
+                .contains("https://10.0.0.2:8080")
+                .doesNotContain("\r");
+        assertThat(root.resolve("a/carabiner.nft"))
+                .content()
+                .contains("5701, 5802, 5901", "ip saddr 10.0.0.2", "ip6 saddr fd00::3", "10.1.0.0/24");
+        assertThat(init(root, "").out()).singleElement().asString().endsWith("is complete.");
+
+        edit("c/carabiner.nft", "drop", "reject");
+        assertThat(init(root, "d=d.example.org").out()).asString().contains("c/carabiner.nft, which you have edited");
+        assertThat(root.resolve("a/carabiner.nft"))
+                .content()
+                .contains("delete table")
+                .doesNotContain("drop");
+    }
+
+    @Test
+    void remove_withANewHost_keepsThreeEntries_andPassesOnSharedEdits() throws Exception {
+        for (String name : List.of("a", "b", "c")) {
+            edit(name + "/carabiner.yaml", "  port: 8080", "  port: 8443\n  origins: [https://shop.example.org]");
+            edit(name + "/carabiner.yaml", "auth:", "zone: " + name + "\nauth:");
+            edit(name + "/carabiner.service", "-Xmx1g", "-Xmx2g");
+        }
+
+        assertThat(init(root, "d=10.0.0.4 --remove b").out())
+                .asString()
+                .contains("d has not got your edit of zone", "-Xmx2g");
+
+        assertThat(root.resolve("b")).doesNotExist();
+        assertThat(settings("d").http().origins()).containsExactly("https://shop.example.org");
+        assertThat(settings("d").cluster().join())
+                .isEqualTo(settings("a").cluster().join())
+                .hasToString("[10.0.0.1:5901, [fd00::3]:5901, 10.0.0.4:5901]");
+        assertThat(root.resolve("admin.env"))
+                .content()
+                .contains("10.0.0.4:8443")
+                .doesNotContain("db.example.org");
+    }
+
+    @Test
+    void folder_thatIsRenamedOrDeleted_isNamed() throws IOException {
+        Files.move(root.resolve("a"), root.resolve("first"));
+        CommandRun renamed = init(root, "");
+        assertThat(renamed.status()).isOne();
+        assertThat(renamed.out()).asString().contains("/first", "Not complete: skipped a=10.0.0.1");
+
+        Files.move(root.resolve("first"), temporary.resolve("elsewhere"));
+        assertThat(init(root, "d=10.0.0.4").out()).asString().contains("--remove a");
+        assertThat(init(root, "--remove a").status()).isZero();
+        assertThat(contents().values()).noneMatch(text -> text.contains("10.0.0.1"));
+    }
+
+    @Test
+    void renew_withAnHttpName_addsIt_andNamesTheEndOfTheCa() throws Exception {
+        assertThat(init(root, "--renew --http-name lb --days 3650").out())
+                .asString()
+                .contains("Replace the CA")
+                .doesNotContain("--renew");
+
+        assertThat(names("c")).contains("lb", "*.locks.example.org");
+        assertThat(settings("c").http().names()).contains("lb");
+    }
+
+    @Test
+    void unit_ofAnOlderFolder_isHardened_andSeesItsDirectoryInAHome() throws IOException {
+        edit("init.json", "\"hosts\"", "\"unknown\"");
+        edit("a/carabiner.service", "ProtectClock=yes\n", "");
+        edit("a/carabiner.service", "UMask=0077", "UMask=0027");
+        edit("a/carabiner.yaml", "/srv/a", "/home/me/a");
+
+        assertThat(init(root, "").status()).isZero();
+
+        assertThat(root.resolve("a/carabiner.service"))
+                .content()
+                .containsSubsequence(
+                        "ProtectHome=tmpfs",
+                        "ProtectClock=yes",
+                        "ReadWritePaths=/home/me/a",
+                        "BindPaths=/home/me/a",
+                        "[Install]")
+                .doesNotContain("UMask=0077");
     }
 
     @Test

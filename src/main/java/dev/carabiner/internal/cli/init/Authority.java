@@ -73,7 +73,11 @@ final class Authority {
      */
     Issued issue(List<String> names, int days) throws IOException, GeneralSecurityException, InterruptedException {
         long left = Duration.between(Instant.now(), end(own)).toDays();
-        require(left > 0, ClusterFolder.CA_KEY, "valid until " + end(own), "a CA that lasts another day");
+        require(
+                left > 0,
+                ClusterFolder.CA_KEY,
+                "valid until " + end(own),
+                "a CA that lasts another day; the page Security says how to replace it");
         String alternatives = names.stream()
                 .distinct()
                 .map(name -> (NetUtil.createByteArrayFromIpAddressString(name) == null ? "dns:" : "ip:") + name)
@@ -87,6 +91,10 @@ final class Authority {
     private static List<String> flags(String subject, long days, String more) {
         return Stream.concat(Stream.of("-dname", subject, "-validity", Long.toString(days)), Stream.of(more.split(" ")))
                 .toList();
+    }
+
+    Instant ends() {
+        return end(own);
     }
 
     String certificatePem() throws GeneralSecurityException {

@@ -4,28 +4,29 @@ import static dev.carabiner.internal.cli.init.Layout.require;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.carabiner.config.CarabinerOptions;
-import dev.carabiner.config.JoinAddress;
 import dev.carabiner.config.PemFile;
 import dev.carabiner.config.TlsFiles;
 import dev.carabiner.config.TlsIdentity;
-import dev.carabiner.internal.access.NewToken;
 import dev.carabiner.internal.access.TokenFile;
 import dev.carabiner.internal.base.text.FileText;
 import dev.carabiner.internal.cli.init.Authority.Issued;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The operator's folder: the CA, the tokens, and a folder for each host. The settings in those
- * folders are the only list of the hosts, so a later run follows what the operator has edited.
+ * The operator's folder: the CA, the tokens, and a folder for each host. A later run reads the settings
+ * in those folders, and so follows what the operator has edited.
  */
 public final class ClusterFolder {
     static final String LAYOUT = "init.json";
@@ -36,19 +37,35 @@ public final class ClusterFolder {
     static final String SETTINGS = "carabiner.yaml";
     static final String UNIT = "carabiner.service";
     static final String CERTIFICATE = "member.pem";
-    private static final List<String> OWN_FILES = List.of(LAYOUT, CA_KEY, CA, TOKENS, ADMIN);
+    private static final List<String> OWN_FILES = List.of(LAYOUT, CA_KEY, CA, TOKENS, ADMIN, Firewall.OTHERS);
+
+    /** Takes the folders of removed hosts. No host can have this name. */
+    static final String REMOVED = ".removed";
 
     private final Path root;
     private final Optional<Layout> layout;
     private final Map<Host, CarabinerOptions> known = new LinkedHashMap<>();
 
+    /** The folders whose settings have another name. */
+    private final Map<Path, Host> misnamed = new LinkedHashMap<>();
+
+    /** The address of each host of the last run. Empty in a folder of 0.3.0. */
+    private final JsonObject recorded;
+
+    private final Findings findings = new Findings();
+
     /**
      * What a run is to do.
      *
+     * @param httpNames those that this run was given
      * @param days how long new certificates are valid
      * @param renew whether hosts that have a certificate get a new one
      */
-    public record Wish(List<Host> hosts, Layout layout, int days, boolean renew) {}
+    public record Wish(
+            List<Host> hosts, List<String> removed, Layout layout, List<String> httpNames, int days, boolean renew) {}
+
+    /** The report for the operator, and whether the folder would work. */
+    public record Outcome(String report, boolean works) {}
 
     /**
      * Reads the folder, which need not exist.
@@ -65,14 +82,21 @@ public final class ClusterFolder {
                 "DIR",
                 root,
                 "a new or empty folder, or one that init has written");
+        this.recorded = has(LAYOUT)
+                ? new JsonObject(FolderWriter.read(root.resolve(LAYOUT))).getJsonObject("hosts", JsonObject.of())
+                : JsonObject.of();
         for (Path folder : entries(root)) {
             if (Files.exists(folder.resolve(SETTINGS))) {
                 CarabinerOptions settings = CarabinerOptions.load(
                         Map.of(), Map.of("config", folder.resolve(SETTINGS).toString()));
-                settings.name()
-                        .filter(root.relativize(folder).toString()::equals) // Otherwise it is a backup.
-                        .ifPresent(name ->
-                                known.put(new Host(name, settings.cluster().host()), settings));
+                Host host = new Host(
+                        settings.name().orElse(settings.cluster().host()),
+                        settings.cluster().host());
+                if (root.resolve(host.name()).equals(folder)) {
+                    known.put(host, settings);
+                } else {
+                    misnamed.put(folder, host);
+                }
             }
         }
     }
@@ -83,75 +107,187 @@ public final class ClusterFolder {
     }
 
     /**
-     * Writes what is missing, and returns the report for the operator.
+     * Writes what is missing or has changed.
      *
      * @throws IllegalArgumentException if the wish does not fit the folder. Nothing is written then
      */
-    public String complete(Wish wish) throws IOException, GeneralSecurityException, InterruptedException {
-        List<Host> hosts = withNew(wish.hosts());
-        requireFitting(wish.layout(), hosts);
-        requireTokens();
-        List<String> join = known.values().stream()
-                .findFirst()
-                .map(first -> first.cluster().join().stream().map(JoinAddress::toString))
-                .orElseGet(() -> hosts.stream().map(host -> host.at(FileTexts.MESH_PORT)))
+    public Outcome complete(Wish wish) throws IOException, GeneralSecurityException, InterruptedException {
+        List<String> others = Firewall.readOthers(root.resolve(Firewall.OTHERS));
+        Roster roster = Roster.of(listedHosts(wish.hosts(), others), wish.hosts(), wish.removed());
+        List<Host> hosts = roster.after().stream()
+                .filter(host -> known.containsKey(host) || wish.hosts().contains(host))
                 .toList();
-        Map<Path, String> texts = new LinkedHashMap<>();
-        for (Host host : hosts) {
-            texts.put(file(host, SETTINGS), FileTexts.settings(host, join, wish.layout()));
-            texts.put(file(host, UNIT), FileTexts.unit(host, wish.layout()));
-        }
+        requireFitting(wish, hosts);
+        requireTokens();
+        Map<Host, SettingsText> texts =
+                new HostSettings(root, known, layout.orElse(wish.layout()), findings).after(wish, roster, hosts);
+        Map<Host, CarabinerOptions> settings = HostSettings.load(texts);
         Authority authority = has(CA_KEY) || has(CA) || !known.isEmpty() ? readAuthority() : Authority.create();
-        Map<Path, Issued> certificates = new LinkedHashMap<>();
-        for (Host host : hosts) {
-            if (wish.renew() || !Files.exists(file(host, CERTIFICATE))) {
-                certificates.put(file(host, CERTIFICATE), authority.issue(names(host, wish.layout()), wish.days()));
+        Map<Host, Issued> certificates = new LinkedHashMap<>();
+        for (Map.Entry<Host, CarabinerOptions> each : settings.entrySet()) {
+            Host host = each.getKey();
+            if (wish.renew() || !known.containsKey(host) || !Files.exists(file(host, CERTIFICATE))) {
+                certificates.put(
+                        host, authority.issue(new HostCertificate(host, each.getValue()).names(), wish.days()));
             }
         }
 
         FolderWriter writer = new FolderWriter(root);
-        addOwnFiles(writer, wish.layout(), authority, hosts);
-        for (Map.Entry<Path, String> text : texts.entrySet()) {
-            writer.add(text.getKey(), text.getValue());
+        addOwnFiles(writer, wish.layout(), authority);
+        new AdminFile(root, writer, findings).write(roster, settings);
+        for (SettingsText text : texts.values()) {
+            writer.put(text.path(), text.file().bytes());
         }
-        for (Map.Entry<Path, Issued> certificate : certificates.entrySet()) {
-            writer.put(certificate.getKey(), certificate.getValue().pem().getBytes(UTF_8));
+        for (Map.Entry<Host, Issued> certificate : certificates.entrySet()) {
+            writer.put(
+                    file(certificate.getKey(), CERTIFICATE),
+                    certificate.getValue().pem().getBytes(UTF_8));
         }
-        for (Host host : hosts) {
-            writer.put(file(host, CA), Files.readAllBytes(root.resolve(CA)));
-            writer.put(file(host, TOKENS), Files.readAllBytes(root.resolve(TOKENS)));
+        Firewall firewall = new Firewall(Stream.concat(roster.after().stream().map(Host::address), others.stream())
+                .distinct()
+                .sorted()
+                .toList());
+        for (Map.Entry<Host, CarabinerOptions> host : settings.entrySet()) {
+            completeHost(writer, host.getKey(), host.getValue(), wish.layout(), firewall);
         }
-        return new Report(root, wish.layout(), hosts, writer.written())
-                .text(certificates.values().stream().map(Issued::ends).toList());
+        recordHosts(writer, roster, wish);
+        noteSkipped(roster, hosts);
+
+        List<Host> added =
+                hosts.stream().filter(host -> !known.containsKey(host)).toList();
+        Report report =
+                new Report(root, wish.layout(), hosts, added, roster.gone(), writer.written(), firewall.isPossible());
+        return new Outcome(
+                report.text(certificates.values().stream().map(Issued::ends).toList(), authority.ends(), findings),
+                findings.faults().isEmpty());
     }
 
-    /** Returns the known hosts, and then the given ones that are new. */
-    private List<Host> withNew(List<Host> given) throws IOException {
-        List<Host> hosts = new ArrayList<>(known.keySet());
-        for (Host host : given) {
-            if (known.containsKey(host)) {
-                continue;
+    /** Returns each host that any file names. One without a folder may still run, so the firewall must admit it. */
+    private List<Host> listedHosts(List<Host> given, List<String> others) {
+        Map<String, Host> byName = new LinkedHashMap<>();
+        known.keySet().forEach(host -> byName.put(host.name(), host));
+        List<Host> elsewhere = new ArrayList<>();
+        recorded.forEach(host -> elsewhere.add(new Host(host.getKey(), String.valueOf(host.getValue()))));
+        if (recorded.isEmpty()) {
+            elsewhere.addAll(misnamed.values());
+        }
+        known.values().stream()
+                .flatMap(settings -> settings.cluster().join().stream())
+                .filter(entry -> !others.contains(entry.host()))
+                .forEach(entry -> elsewhere.add(new Host(entry.host(), entry.host())));
+        for (Host host : elsewhere) {
+            if (Stream.concat(byName.values().stream(), given.stream())
+                    .noneMatch(other -> other.isAt(host.address()))) {
+                byName.putIfAbsent(host.name(), host);
             }
-            for (Host other : hosts) {
-                // Certificates, and some file systems, ignore the case of a name.
-                boolean differs = !other.name().equalsIgnoreCase(host.name())
-                        && !other.address().equals(host.address());
-                require(differs, "HOST", host, "another name and another address than " + other);
+        }
+        return List.copyOf(byName.values());
+    }
+
+    private void completeHost(
+            FolderWriter writer, Host host, CarabinerOptions settings, Layout wanted, Firewall firewall)
+            throws IOException, GeneralSecurityException {
+        Path installDir = settings.auth().tokens().map(Path::getParent).orElse(wanted.installDir(host.name()));
+        Path data = settings.dataDir().orElse(wanted.dataDir(host.name()));
+        boolean isNew = !Files.exists(file(host, UNIT));
+        String unit =
+                isNew ? UnitText.plain(wanted.installDir(host.name()), data) : FolderWriter.read(file(host, UNIT));
+        unit = isNew || recorded.isEmpty()
+                ? UnitText.hardened(
+                        unit,
+                        settings.http()
+                                .port()
+                                .filter(port -> !port.isAny() && port.number() < 1024)
+                                .isPresent())
+                : unit;
+        unit = UnitText.writing(unit, data);
+        unit = UnitText.revealing(unit, "BindPaths", data);
+        unit = installDir.equals(data) ? unit : UnitText.revealing(unit, "BindReadOnlyPaths", installDir);
+        if (isNew) {
+            noteEditsOfUnits(host, unit);
+        }
+        writer.put(file(host, UNIT), unit.getBytes(UTF_8));
+        writer.put(file(host, CA), Files.readAllBytes(root.resolve(CA)));
+        writer.put(file(host, TOKENS), Files.readAllBytes(root.resolve(TOKENS)));
+        firewall.write(writer, root.resolve(host.name()), settings.cluster(), findings);
+        boolean isAsPrinted =
+                installDir.equals(wanted.installDir(host.name())) && data.equals(wanted.dataDir(host.name()));
+        if (!isAsPrinted && writer.written().stream().anyMatch(file -> file.startsWith(root.resolve(host.name())))) {
+            findings.notes()
+                    .add("whatever the steps say, " + host.name() + " needs its files in " + installDir
+                            + ", and the directory " + data + ", owned by carabiner");
+        }
+        new HostCertificate(host, settings).check(root.resolve(host.name()), findings);
+    }
+
+    private void noteEditsOfUnits(Host host, String unit) throws IOException {
+        List<List<String>> others = new ArrayList<>();
+        for (Host other : known.keySet()) {
+            if (Files.exists(file(other, UNIT))) {
+                others.add(FolderWriter.read(file(other, UNIT)).lines().toList());
             }
+        }
+        others.stream()
+                .limit(1)
+                .flatMap(List::stream)
+                .filter(line -> !unit.contains(line) && others.stream().allMatch(lines -> lines.contains(line)))
+                .forEach(line ->
+                        findings.notes().add("the unit of " + host.name() + " lacks this line of all others: " + line));
+    }
+
+    /** Comes last, so that a run that has failed can be repeated. */
+    private void recordHosts(FolderWriter writer, Roster roster, Wish wish) throws IOException {
+        Map<String, Object> hosts = new TreeMap<>();
+        roster.after().stream()
+                .filter(host ->
+                        !host.name().equals(host.address()) || has(host.name()) || recorded.containsKey(host.name()))
+                .forEach(host -> hosts.put(host.name(), host.address()));
+        for (Host gone : roster.gone()) {
+            if (known.containsKey(gone) && !hosts.containsKey(gone.name())) {
+                Path grave =
+                        Files.createTempDirectory(Files.createDirectories(root.resolve(REMOVED)), gone.name() + "-");
+                if (wish.layout().installDir(gone.name()).equals(root.resolve(gone.name()))) {
+                    Files.move(file(gone, SETTINGS), grave.resolve(SETTINGS)); // Its member still uses the other files.
+                } else {
+                    Files.move(root.resolve(gone.name()), grave, StandardCopyOption.REPLACE_EXISTING);
+                }
+            }
+        }
+        Layout first = layout.orElse(wish.layout());
+        List<String> names = Stream.concat(
+                        first.httpNames().stream(), wish.renew() ? wish.httpNames().stream() : Stream.empty())
+                .distinct()
+                .toList();
+        writer.put(
+                root.resolve(LAYOUT),
+                (first.toJson().put("httpNames", names).put("hosts", hosts).encodePrettily() + "\n").getBytes(UTF_8));
+    }
+
+    private void noteSkipped(Roster roster, List<Host> served) {
+        misnamed.forEach((folder, host) ->
+                findings.notes().add("skipped " + folder + ", because its settings are for " + host.name()));
+        for (Host host : roster.after()) {
+            if (!served.contains(host)) {
+                (misnamed.containsValue(host) || has(host.name()) ? findings.faults() : findings.notes())
+                        .add("skipped " + host + ", because " + file(host, SETTINGS)
+                                + " is missing. That host keeps its old tokens, certificate and firewall rules, which admit no new host. Restore the folder, or run init with --remove "
+                                + host.name());
+            }
+        }
+    }
+
+    private void requireFitting(Wish wish, List<Host> hosts) throws IOException {
+        Layout wanted = wish.layout();
+        List<Host> added = hosts.stream()
+                .filter(host ->
+                        known.keySet().stream().noneMatch(old -> old.name().equals(host.name())))
+                .toList();
+        for (Host host : added) {
             boolean free =
                     OWN_FILES.stream().noneMatch(host.name()::equalsIgnoreCase) && isUnused(root.resolve(host.name()));
             require(free, "NAME", host.name(), "a name that nothing else has in " + root);
-            hosts.add(host);
         }
-        require(
-                !known.isEmpty() || (hosts.size() >= 3 && hosts.size() <= Layout.LIST_LIMIT),
-                "HOST",
-                hosts.size() + " given",
-                "3 to " + Layout.LIST_LIMIT + " for a new cluster; with fewer, a lock can be granted twice");
-        return hosts;
-    }
-
-    private void requireFitting(Layout wanted, List<Host> hosts) {
+        require(!hosts.isEmpty(), "HOST", "none is left", "at least 3");
         Layout first = layout.orElse(wanted);
         require(
                 wanted.cluster().equals(first.cluster()),
@@ -159,10 +295,17 @@ public final class ClusterFolder {
                 wanted.cluster(),
                 first.cluster() + ", as in the first run");
         require(
-                wanted.equals(first) || hosts.size() > known.size(),
-                "--http-name, --install-dir or --data-dir",
+                !added.isEmpty()
+                        || (wanted.installDir().equals(first.installDir())
+                                && wanted.dataDir().equals(first.dataDir())),
+                "--install-dir or --data-dir",
                 "not as in " + root.resolve(LAYOUT),
-                "a new host too, because init replaces no settings");
+                "a new host too, because init moves no files");
+        require(
+                !added.isEmpty() || wish.renew() || first.httpNames().containsAll(wish.httpNames()),
+                "--http-name",
+                wish.httpNames(),
+                "--renew or a new host too, because the name must be in the certificates");
     }
 
     /** A broken or new file would reach all members, and lock out their clients. */
@@ -173,7 +316,7 @@ public final class ClusterFolder {
             return;
         }
         try {
-            TokenFile.check(Files.readAllBytes(file));
+            var unused = TokenFile.subjects(Files.readAllBytes(file));
         } catch (IllegalArgumentException unusable) {
             throw new IllegalArgumentException(file + ": " + unusable.getMessage(), unusable);
         }
@@ -194,27 +337,14 @@ public final class ClusterFolder {
         return Authority.of(stored);
     }
 
-    /** Returns the names for the certificate of a host. */
-    private List<String> names(Host host, Layout wanted) {
-        CarabinerOptions settings = known.get(host);
-        Stream<String> forClients = settings == null
-                ? wanted.httpNames().stream()
-                : Stream.concat(Stream.of(settings.httpAddress()), settings.http().names().stream());
-        return Stream.concat(Stream.of(host.name(), host.address()), forClients).toList();
-    }
-
     /** The layout comes first, because it marks the folder as ours for the next run. */
-    private void addOwnFiles(FolderWriter writer, Layout wanted, Authority authority, List<Host> hosts)
+    private void addOwnFiles(FolderWriter writer, Layout wanted, Authority authority)
             throws IOException, GeneralSecurityException {
-        writer.add(root.resolve(LAYOUT), wanted.toJson());
+        writer.add(root.resolve(LAYOUT), wanted.toJson().encode());
         writer.add(root.resolve(CA_KEY), authority.certificateAndKeyPem());
         writer.add(root.resolve(CA), authority.certificatePem());
         writer.add(root.resolve(TOKENS), "tokens:\n");
-        if (!has(ADMIN)) {
-            NewToken admin = NewToken.of("admin", List.of("admin"), Optional.empty());
-            admin.addTo(root.resolve(TOKENS));
-            writer.add(root.resolve(ADMIN), FileTexts.adminVariables(hosts, root.resolve(CA), admin.token()));
-        }
+        writer.add(root.resolve(Firewall.OTHERS), Firewall.OTHERS_TEXT);
     }
 
     private static Layout readLayout(Path file) throws IOException {

@@ -2,6 +2,7 @@ package dev.carabiner.internal.cli.init;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.carabiner.internal.base.text.FileText;
 import java.io.IOException;
 import java.nio.file.CopyOption;
 import java.nio.file.Files;
@@ -21,6 +22,11 @@ final class FolderWriter {
 
     FolderWriter(Path root) {
         this.root = root;
+    }
+
+    /** Returns a text as shells, systemd and nft need it: without a byte order mark, or the line ends of Windows. */
+    static String read(Path file) throws IOException {
+        return FileText.of(Files.readAllBytes(file)).text().replace("\r\n", "\n");
     }
 
     /** Writes the file unless it exists. */

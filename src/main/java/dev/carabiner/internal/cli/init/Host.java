@@ -4,6 +4,7 @@ import static dev.carabiner.internal.cli.init.Layout.require;
 
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
+import java.util.Arrays;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
@@ -53,6 +54,14 @@ public record Host(String name, String address) {
     /** Refuses leading zeros, which some programs read as octal. */
     static boolean isIpv4(String text) {
         return NetUtil.isValidIpV4Address(text) && !text.matches("(?:.*\\.)?0\\d.*");
+    }
+
+    /** Whether a text means this address, however it is spelled. */
+    boolean isAt(String other) {
+        byte[] ip = NetUtil.createByteArrayFromIpAddressString(address);
+        return ip == null
+                ? address.equalsIgnoreCase(other)
+                : Arrays.equals(ip, NetUtil.createByteArrayFromIpAddressString(other));
     }
 
     /** Returns the address with a port, as a URL and {@code cluster.join} write it. */

@@ -73,12 +73,10 @@ public record Layout(String cluster, List<String> httpNames, Path installDir, Pa
                 directory("dataDir", json.getString("dataDir")));
     }
 
-    String toJson() {
+    JsonObject toJson() {
         return JsonObject.of("cluster", cluster, "httpNames", new JsonArray(httpNames))
-                        .put("installDir", installDir.toString())
-                        .put("dataDir", dataDir.toString())
-                        .encodePrettily()
-                + "\n";
+                .put("installDir", installDir.toString())
+                .put("dataDir", dataDir.toString());
     }
 
     static void require(boolean condition, Object field, Object value, String expected) {

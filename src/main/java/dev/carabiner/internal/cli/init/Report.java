@@ -2,80 +2,148 @@ package dev.carabiner.internal.cli.init;
 
 import dev.carabiner.internal.base.text.ShellWords;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Tells the operator which files a run has written, and what to do with them. */
-record Report(Path root, Layout layout, List<Host> hosts, List<Path> written) {
-    private static final String UNPROTECTED = """
+/**
+ * Tells the operator which files a run has written, and what to do with them.
+ *
+ * @param added the new hosts, and those with a new address
+ * @param gone the removed hosts, and the old addresses
+ */
+record Report(
+        Path root,
+        Layout layout,
+        List<Host> hosts,
+        List<Host> added,
+        List<Host> gone,
+        List<Path> written,
+        boolean hasFirewall) {
+    private static final String PORTS_AND_SECRETS = """
 
-            Not protected: port 5801 has no encryption or authentication, and whoever reaches it can stop members.
+            Port 5801 has no encryption or authentication, and whoever reaches it can stop members.
             Open ports 5701, 5801 and 5901 between the members only. Clients need port 8080.
+            If "ip route get" shows that a host reaches the others from another address, put that into other-members.txt.
             Keep ca-key.pem and admin.env secret, and back them up. No host needs them.
             """;
+    private static final String LOAD_FIREWALL = """
+            install -m 644 NAME/carabiner.nft /etc
+            install -m 644 NAME/carabiner-firewall.service /etc/systemd/system
+            install -D -m 644 -t /etc/systemd/system/nftables.service.d NAME/carabiner-firewall.conf
+            systemctl enable carabiner-firewall && systemctl restart carabiner-firewall
+            """;
+    private static final String INSTALL_UNIT = "install -m 644 NAME/carabiner.service /etc/systemd/system\n";
 
     /** @param ends when the new certificates expire */
-    String text(List<Instant> ends) {
-        if (written.isEmpty()) {
+    String text(List<Instant> ends, Instant caEnds, Findings findings) {
+        if (written.isEmpty() && findings.lines().isEmpty()) {
             return "Nothing to write: " + root + " is complete.\n";
         }
-        StringBuilder text = new StringBuilder("Wrote in " + root + ":\n");
-        written.stream().sorted().forEach(file -> text.append("  " + root.relativize(file) + "\n"));
+        StringBuilder text =
+                new StringBuilder((written.isEmpty() ? "Nothing to write in " : "Wrote in ") + root + ":\n");
+        written.stream().distinct().sorted().forEach(file -> text.append("  " + root.relativize(file) + "\n"));
         if (!ends.isEmpty()) {
-            text.append("The certificates expire on " + LocalDate.ofInstant(Collections.min(ends), ZoneOffset.UTC)
-                    + ". Renew them with: carabiner init " + word(root) + " --renew\n");
+            Instant end = Collections.min(ends);
+            text.append("The certificates expire on " + LocalDate.ofInstant(end, ZoneOffset.UTC))
+                    .append(
+                            end.plus(Duration.ofDays(2)).isAfter(caEnds)
+                                    ? ", with their CA. Replace the CA before then, as the page Security says.\n"
+                                    : ". Renew them with: carabiner init " + word(root) + " --renew\n");
         }
-        List<Host> added = hosts.stream()
-                .filter(host -> wrote(host, ClusterFolder.SETTINGS))
-                .toList();
-        if (hosts.stream().anyMatch(host -> !added.contains(host) && hasFilesToCopy(host))) {
-            text.append("\nCopy each changed file to its host. A running member reads certificates and tokens again:\n"
-                    + "     install -o carabiner -m 600 -t " + word(layout.installDir("NAME")) + " NAME/FILE\n");
+        findings.lines().forEach(line -> text.append(line + ".\n"));
+        List<String> steps = steps();
+        for (int i = 0; i < steps.size(); i++) {
+            text.append(i == 0 ? "\nNext, in this order:\n" : "").append((i + 1) + ". " + steps.get(i));
         }
-        if (!added.isEmpty()) {
-            text.append("\nNext:\n" + (added.stream().allMatch(this::runsInPlace) ? stepsHere(added) : steps(added)))
-                    .append("3. When the members are ready, ask them from here:\n")
-                    .append("     . " + word(root.resolve(ClusterFolder.ADMIN)) + " && carabiner cluster\n")
-                    .append(UNPROTECTED);
-        }
+        text.append(added.isEmpty() ? "" : PORTS_AND_SECRETS);
+
         return text.toString();
     }
 
-    private String steps(List<Host> added) {
-        Path data = layout.dataDir("NAME");
-        return """
-                1. Give each host Java 17 or later, the release in /opt/carabiner, and its folder NAME (%s). There, as root:
-                     useradd --system carabiner
-                %s     install -D -o carabiner -m 600 -t %s NAME/*
-                     install -m 644 NAME/carabiner.service /etc/systemd/system
-                2. Start the member on each host:
-                     systemctl enable --now carabiner
-                """.formatted(
-                added.stream().map(Host::name).collect(Collectors.joining(", ")),
-                FileTexts.isMadeBySystemd(data) ? "" : "     install -d -o carabiner -m 700 " + word(data) + "\n",
-                word(layout.installDir("NAME")));
+    /** The rules drop an address only after its drain, and admit one before its member starts. */
+    private List<String> steps() {
+        List<String> steps = new ArrayList<>();
+        String asAdmin = ". " + word(root.resolve(ClusterFolder.ADMIN)) + " && carabiner ";
+        oldHostsWith("carabiner-firewall.service")
+                .ifPresent(names -> steps.add(step(
+                        "The firewall will drop members that have no folder here. Put their addresses into "
+                                + Firewall.OTHERS + ", and run init again",
+                        asAdmin + "members")));
+        for (Host host : gone) {
+            steps.add(step(
+                    "Drain " + host
+                            + " if it still runs. Then disable its unit, and destroy its member.pem: that certificate stays valid",
+                    asAdmin + "drain " + ShellWords.quote(host.name())));
+        }
+        oldHostsWith(Firewall.RULES)
+                .ifPresent(
+                        names -> steps.add(step("Load the new rules on " + names + ". There, as root", LOAD_FIREWALL)));
+        oldHostsWith(ClusterFolder.CA, ClusterFolder.CERTIFICATE, ClusterFolder.TOKENS, ClusterFolder.SETTINGS)
+                .ifPresent(names -> steps.add(step(
+                        "Copy each changed .pem and .yaml file to " + names
+                                + ". A running member reads certificates and tokens again",
+                        "install -o carabiner -m 600 -t " + word(layout.installDir("NAME")) + " NAME/FILE")));
+        if (!added.isEmpty()) {
+            steps.addAll(added.stream().allMatch(this::runsInPlace) ? List.of(startHere()) : startOnHosts());
+            steps.add(step("When the members are ready, ask them from here", asAdmin + "cluster"));
+        }
+        oldHostsWith(ClusterFolder.SETTINGS, ClusterFolder.UNIT)
+                .ifPresent(names -> steps.add(step(
+                        "Restart " + names + ", each when the cluster is whole",
+                        INSTALL_UNIT + "systemctl daemon-reload && systemctl restart carabiner")));
+        return steps;
     }
 
-    private String stepsHere(List<Host> added) {
-        return added.stream()
-                .map(host ->
-                        "     carabiner node --config " + word(folder(host).resolve(ClusterFolder.SETTINGS)) + "\n")
-                .collect(Collectors.joining(
-                        "",
-                        "1. Leave the files where they are.\n2. Start each member in a terminal of its own:\n",
-                        ""));
+    private List<String> startOnHosts() {
+        Path data = layout.dataDir("NAME");
+        return List.of(
+                step(
+                        "Give each host Java 17 or later, " + (hasFirewall ? "nftables, " : "")
+                                + "the release in /opt/carabiner, and its folder NAME ("
+                                + added.stream().map(Host::name).collect(Collectors.joining(", "))
+                                + "). There, as root",
+                        "useradd --system carabiner\n"
+                                + (UnitText.isMadeBySystemd(data)
+                                        ? ""
+                                        : "install -d -o carabiner -m 700 " + word(data) + "\n")
+                                + "install -D -o carabiner -m 600 -t " + word(layout.installDir("NAME"))
+                                + " NAME/*.pem NAME/*.yaml\n" + INSTALL_UNIT + (hasFirewall ? LOAD_FIREWALL : "")),
+                step("Start the member on each host", "systemctl enable --now carabiner"));
+    }
+
+    private String startHere() {
+        return step(
+                "Leave the files where they are, and start each member in a terminal of its own",
+                added.stream()
+                        .map(host ->
+                                "carabiner node --config " + word(folder(host).resolve(ClusterFolder.SETTINGS)))
+                        .collect(Collectors.joining("\n")));
+    }
+
+    private static String step(String what, String commands) {
+        return what + ":\n" + commands.indent(5);
+    }
+
+    /** Returns the names of the running hosts that need one of these files. */
+    private Optional<String> oldHostsWith(String... files) {
+        return hosts.stream()
+                .filter(host -> !added.contains(host)
+                        && !runsInPlace(host)
+                        && Stream.of(files).anyMatch(file -> wrote(host, file)))
+                .map(Host::name)
+                .reduce((some, more) -> some + ", " + more);
     }
 
     private boolean wrote(Host host, String file) {
         return written.contains(folder(host).resolve(file));
-    }
-
-    private boolean hasFilesToCopy(Host host) {
-        return !runsInPlace(host) && written.stream().anyMatch(file -> file.startsWith(folder(host)));
     }
 
     private boolean runsInPlace(Host host) {

@@ -1,0 +1,58 @@
+package dev.carabiner.internal.cli.init;
+
+import dev.carabiner.config.CarabinerOptions;
+import dev.carabiner.config.InvalidOptionException;
+import dev.carabiner.config.PemFile;
+import dev.carabiner.config.TlsFiles;
+import dev.carabiner.config.TlsIdentity;
+import dev.carabiner.internal.protocol.CertificateDocument;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The certificate that a host needs for its settings. */
+record HostCertificate(Host host, CarabinerOptions settings) {
+    List<String> names() {
+        return Stream.concat(
+                        Stream.of(host.name(), host.address(), settings.httpAddress()),
+                        settings.http().names().stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Checks the file in the host's folder. */
+    void check(Path folder, Findings findings) throws GeneralSecurityException {
+        PemFile file = new PemFile(host.name(), folder.resolve(ClusterFolder.CERTIFICATE));
+        try {
+            TlsIdentity identity = new TlsFiles(
+                            file, file, Optional.of(new PemFile("the CA", folder.resolve(ClusterFolder.CA))))
+                    .read();
+            identity.requirePeer();
+            check(identity.chain().get(0), findings);
+        } catch (InvalidOptionException unusable) {
+            findings.faults().add(unusable.getMessage() + ". Run init with --renew");
+        }
+    }
+
+    private void check(X509Certificate certificate, Findings findings) throws GeneralSecurityException {
+        Collection<List<?>> certified = Objects.requireNonNullElse(certificate.getSubjectAlternativeNames(), List.of());
+        for (String name : names()) {
+            if (certified.stream().noneMatch(entry -> new Host(name, name).isAt(String.valueOf(entry.get(1))))) {
+                (host.isAt(name) ? findings.faults() : findings.notes())
+                        .add("the certificate of " + host.name() + " is not valid for " + name
+                                + ". Run init with --renew");
+            }
+        }
+        if (CertificateDocument.of(host.name(), certificate).endsSoon(Instant.now())) {
+            findings.notes()
+                    .add("the certificate of " + host.name() + " expires at "
+                            + certificate.getNotAfter().toInstant());
+        }
+    }
+}
