@@ -2,15 +2,19 @@ package dev.carabiner.internal.cli;
 
 import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.config.InvalidOptionException;
+import dev.carabiner.config.TlsFiles;
+import dev.carabiner.config.TlsIdentity;
 import dev.carabiner.internal.cli.log.ProcessLog;
 import dev.carabiner.internal.cli.terminal.ExitStatus;
 import dev.carabiner.internal.cli.terminal.Terminal;
 import java.lang.System.Logger.Level;
+import java.security.cert.CertificateNotYetValidException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -178,6 +182,30 @@ final class NodeCommand implements Callable<Integer> {
                             + " is cut off, a lock may be granted twice; run three members and list them in --join"
                             + " (on loopback: --raft 3)");
         }
+        for (Optional<TlsFiles> files :
+                List.of(options.cluster().tls(), options.http().tls())) {
+            if (files.isPresent()) {
+                awaitValidity(files.get());
+            }
+        }
         return new RestartingMember(terminal, options).run();
+    }
+
+    /** A host may boot with a clock that is behind. The start reports any other fault of the files. */
+    private static void awaitValidity(TlsFiles files) throws InterruptedException {
+        for (int seconds = 0; ; seconds++) {
+            try {
+                TlsIdentity unused = files.read();
+                return;
+            } catch (InvalidOptionException unusable) {
+                if (!(unusable.getCause() instanceof CertificateNotYetValidException)) {
+                    return;
+                }
+                if (seconds % 60 == 0) {
+                    LOG.log(Level.WARNING, "{0}; waiting for the clock of this host", unusable.getMessage());
+                }
+            }
+            TimeUnit.SECONDS.sleep(1);
+        }
     }
 }

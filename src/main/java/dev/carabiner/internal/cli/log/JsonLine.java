@@ -1,5 +1,6 @@
 package dev.carabiner.internal.cli.log;
 
+import dev.carabiner.internal.base.log.SystemdJournal;
 import dev.carabiner.internal.base.trace.RequestId;
 import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
@@ -48,7 +49,9 @@ public final class JsonLine extends Formatter {
             field(line, "stack", LogText.trace(thrown));
             line.append('}');
         }
-        return line.append('}').append(System.lineSeparator()).toString();
+        return SystemdJournal.withPriority(
+                entry.getLevel(),
+                line.append('}').append(System.lineSeparator()).toString());
     }
 
     private static void field(StringBuilder line, String name, @Nullable String value) {

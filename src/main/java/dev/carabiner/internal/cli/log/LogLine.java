@@ -1,5 +1,6 @@
 package dev.carabiner.internal.cli.log;
 
+import dev.carabiner.internal.base.log.SystemdJournal;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.logging.Formatter;
@@ -31,7 +32,8 @@ public final class LogLine extends Formatter {
                 line.append(" | ").append(oneLine(cause.toString()));
             }
         }
-        return line.append(System.lineSeparator()).toString();
+        return SystemdJournal.withPriority(
+                entry.getLevel(), line.append(System.lineSeparator()).toString());
     }
 
     private static boolean needsTrace(Level level) {

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.cli.terminal;
 
+import dev.carabiner.internal.base.log.SystemdJournal;
 import dev.carabiner.internal.base.text.Environment;
 import dev.carabiner.internal.base.text.PlatformText;
 import java.io.Console;
@@ -8,6 +9,7 @@ import java.nio.charset.Charset;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.logging.Level;
 
 /**
  * What a command sees of the process it runs in.
@@ -74,7 +76,7 @@ public record Terminal(ResultWriter out, PrintWriter err, Map<String, String> en
 
     /** Prints in one line why the command does not go on. */
     public void complain(String message) {
-        err.println("carabiner: " + message);
+        err.println(SystemdJournal.withPriority(Level.WARNING, "carabiner: " + message));
         err.flush();
     }
 }

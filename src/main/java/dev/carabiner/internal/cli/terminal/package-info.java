@@ -1,7 +1,7 @@
 /**
  * What a command sees of its process: standard streams, environment and exit status.
  *
- * <p>May use {@code base.text}.
+ * <p>May use {@code base.log}, {@code base.text}.
  *
  * <p>Entry class: {@link Terminal}.
  */
