@@ -48,6 +48,9 @@
     <vertx.core.version>${vertx.version}</vertx.core.version>
     <!-- Newer than vertx-hazelcast asks for. -->
     <hazelcast.version>5.7.0</hazelcast.version>
+    <!-- Patch releases that are newer than Vert.x asks for. They go into our two jars with libraries. -->
+    <netty.version>4.2.21.Final</netty.version>
+    <jackson.version>2.21.9</jackson.version>
     <hash4j.version>0.31.0</hash4j.version>
     <jspecify.version>1.0.0</jspecify.version>
     <errorprone.version>2.42.0</errorprone.version>
@@ -56,8 +59,8 @@
     <pcollections.version>5.0.0</pcollections.version>
     <snakeyaml.version>2.10</snakeyaml.version>
     <microraft.version>0.7</microraft.version>
-    <slf4j.version>2.0.17</slf4j.version>
-    <micrometer.version>1.17.2</micrometer.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <micrometer.version>1.17.3</micrometer.version>
     <!-- The one that this Micrometer is built with. -->
     <prometheus.version>1.7.0</prometheus.version>
     <shedlock.version>6.10.0</shedlock.version>
@@ -112,6 +115,18 @@
         <groupId>org.jspecify</groupId>
         <artifactId>jspecify</artifactId>
         <version>${jspecify.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml.jackson.core</groupId>
+        <artifactId>jackson-core</artifactId>
+        <version>${jackson.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-bom</artifactId>
+        <version>${netty.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
       </dependency>
       <dependency>
         <groupId>io.vertx</groupId>
@@ -546,18 +561,25 @@
           </execution>
           <execution>
             <id>client</id>
-            <phase>pre-integration-test</phase>
+            <phase>prepare-package</phase>
             <goals>
               <goal>copy-resources</goal>
             </goals>
             <configuration>
               <outputDirectory>${project.build.directory}</outputDirectory>
               <propertiesEncoding>UTF-8</propertiesEncoding>
+              <!-- A package URL has an @. -->
+              <useDefaultDelimiters>false</useDefaultDelimiters>
+              <delimiters>
+                <delimiter>${*}</delimiter>
+              </delimiters>
               <resources>
                 <resource>
                   <directory>src/assembly</directory>
                   <includes>
                     <include>client.pom</include>
+                    <include>client.cdx.json</include>
+                    <include>vertx-core.properties</include>
                   </includes>
                   <filtering>true</filtering>
                 </resource>
@@ -781,6 +803,10 @@
                   <resource>META-INF/LIBRARIES.txt</resource>
                   <file>src/assembly/LIBRARIES.txt</file>
                 </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>META-INF/maven/io.vertx/vertx-core/pom.properties</resource>
+                  <file>${project.build.directory}/vertx-core.properties</file>
+                </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
                   <resource>META-INF/NOTICE</resource>
                 </transformer>
@@ -916,6 +942,14 @@
                 <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
                   <resource>META-INF/LIBRARIES.txt</resource>
                   <file>src/assembly/client-LIBRARIES.txt</file>
+                </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>META-INF/dev/carabiner/shaded/maven/io.vertx/vertx-core/pom.properties</resource>
+                  <file>${project.build.directory}/vertx-core.properties</file>
+                </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>META-INF/dev/carabiner/client.cdx.json</resource>
+                  <file>${project.build.directory}/client.cdx.json</file>
                 </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <manifestEntries>

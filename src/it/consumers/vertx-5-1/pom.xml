@@ -51,7 +51,7 @@
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
-      <version>1.17.2</version>
+      <version>1.17.3</version>
     </dependency>
   </dependencies>
 

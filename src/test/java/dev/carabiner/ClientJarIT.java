@@ -15,10 +15,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.Set;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
@@ -64,6 +66,25 @@ final class ClientJarIT {
             assertThat(text(client, "META-INF/LICENSE")).isEqualTo(Files.readString(Path.of("LICENSE")));
         }
         assertThat(ModuleFinder.of(Path.of(jar)).find("dev.carabiner")).isPresent();
+    }
+
+    @Test
+    void sbom_namesEachLibraryInTheJar() throws IOException {
+        try (JarFile client = new JarFile(jar)) {
+            String sbom = text(client, "META-INF/dev/carabiner/client.cdx.json");
+            List<String> libraries = new ArrayList<>();
+            for (JarEntry entry : Collections.list(client.entries())) {
+                if (entry.getName().endsWith("pom.properties")
+                        && !entry.getName().contains("jctools")) {
+                    Properties pom = new Properties();
+                    pom.load(client.getInputStream(entry));
+                    libraries.add(pom.get("groupId") + "/" + pom.get("artifactId") + "@" + pom.get("version"));
+                }
+            }
+            assertThat(libraries)
+                    .anyMatch(library -> library.contains("/vertx-core@5."))
+                    .allMatch(sbom::contains);
+        }
     }
 
     @Test

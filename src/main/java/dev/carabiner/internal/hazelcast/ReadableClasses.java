@@ -52,7 +52,7 @@ final class ReadableClasses extends ClassFilter {
      */
     @Override
     public boolean isListed(String className) {
-        if (super.isListed(className)
+        if ((super.isListed(className) && !className.startsWith("com.hazelcast.shaded."))
                 || JdkValues.contains(className)
                 || isNamed(className)
                 || own.contains(className)) {
