@@ -307,3 +307,21 @@ tests:
         eval_time: 3m
         exp_samples:
           - {labels: '{alertname="CarabinerEntityStuck", severity="warning", job="a", instance="1", entity="accounts"}', value: 1}
+
+  - name: certificates of two years and of two hours near their ends, and token files that differ
+    interval: 1m
+    input_series:
+      - {series: 'carabiner_build_info{job="a", instance="1"}', values: 1x60}
+      - {series: 'carabiner_token_files{job="a", instance="1"}', values: 2x60}
+      - {series: 'carabiner_certificate_start_timestamp_seconds{serial="long"}', values: -60000000x60}
+      - {series: 'carabiner_certificate_expiry_timestamp_seconds{serial="long"}', values: 2592900x60}
+      - {series: 'carabiner_certificate_start_timestamp_seconds{serial="short"}', values: -4500x60}
+      - {series: 'carabiner_certificate_expiry_timestamp_seconds{serial="short"}', values: 2700x60}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 14m, exp_samples: []}
+      - expr: *firing
+        eval_time: 17m
+        exp_samples:
+          - {labels: '{alertname="CarabinerCertificateExpiring", severity="warning", serial="long"}', value: 1}
+          - {labels: '{alertname="CarabinerCertificateExpiring", severity="warning", serial="short"}', value: 1}
+          - {labels: '{alertname="CarabinerTokenFilesDiffer", severity="warning", job="a"}', value: 1}

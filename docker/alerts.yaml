@@ -43,6 +43,21 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} cannot use {{ $labels.setting }}'
           description: The previous contents stay in force, so a revoked token or key still works, and a restart may fail. The member's log has the reason.
+      - alert: CarabinerCertificateExpiring
+        expr: >-
+          carabiner_certificate_expiry_timestamp_seconds - time() < clamp_max(
+          (carabiner_certificate_expiry_timestamp_seconds - carabiner_certificate_start_timestamp_seconds) / 4, 30 * 86400)
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $labels.subject }} in {{ $labels.setting }} of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}'
+          description: After that, no client or member can connect. Renew it, as with carabiner init --renew.
+      - alert: CarabinerTokenFilesDiffer
+        expr: max by (job) (carabiner_token_files) > 1
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: The members of {{ $labels.job }} accept different access tokens
+          description: A revoked token may still work. carabiner cluster names the members.
       - alert: CarabinerRaftMemberMissing
         expr: min by (job) (carabiner_raft_members / carabiner_raft_members_required) < 1
         for: 10m

@@ -5,11 +5,17 @@ import dev.carabiner.internal.base.text.ShellWords;
 import dev.carabiner.internal.cli.terminal.ExitStatus;
 import dev.carabiner.internal.cli.terminal.Terminal;
 import dev.carabiner.internal.cli.terminal.TextTable;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.File;
 import java.net.URI;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -68,6 +74,7 @@ final class ClusterCommand implements Callable<Integer> {
                 cluster.getValue("format", "-").toString(),
                 cluster.getString("started"));
         table.print(terminal.out());
+        files(cluster).forEach(line -> terminal.out().println(TextTable.printable(line)));
         String state = raft.getString("state", "unknown");
         String voter = raft.getString("survivor");
         if (voter == null) {
@@ -87,6 +94,27 @@ final class ClusterCommand implements Callable<Integer> {
         if (client.credential().isPresent()) {
             terminal.out().println("It needs a token with the admin scope in " + ClientFlags.CREDENTIAL_VARIABLE + ".");
         }
+    }
+
+    /** Gives a certificate one line, however many members and settings use it. */
+    private static List<String> files(JsonObject cluster) {
+        Map<String, Set<String>> users = new LinkedHashMap<>();
+        for (Object each : cluster.getJsonArray("certificates", JsonArray.of())) {
+            JsonObject certificate = (JsonObject) each;
+            String line = (certificate.getBoolean("endsSoon") ? "RENEW NOW: " : "") + "certificate "
+                    + certificate.getString("subject") + " expires " + certificate.getString("ends");
+            users.computeIfAbsent(line, first -> new TreeSet<>()).add(certificate.getString("member"));
+        }
+        List<String> lines = new ArrayList<>();
+        users.forEach((line, members) -> lines.add(line + ", at " + String.join(", ", members)));
+        JsonArray groups = cluster.getJsonArray("tokenFiles", JsonArray.of());
+        if (groups.size() > 1) {
+            lines.add(groups.stream()
+                    .map(group -> ((JsonArray) group).getList().toString())
+                    .collect(Collectors.joining(
+                            " and ", "token files differ between ", ", so a revoked token may still work")));
+        }
+        return lines;
     }
 
     /** Says nothing if the member knows no voters yet, or is of a release without data directories. */

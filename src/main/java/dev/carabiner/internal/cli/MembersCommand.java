@@ -1,7 +1,9 @@
 package dev.carabiner.internal.cli;
 
+import dev.carabiner.internal.cli.terminal.ExitStatus;
 import dev.carabiner.internal.cli.terminal.Terminal;
 import dev.carabiner.internal.cli.terminal.TextTable;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -25,10 +27,17 @@ final class MembersCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        return flags.ask(terminal, "members.list", new JsonObject(), this::show);
+        return flags.run(terminal, client -> {
+            JsonObject members = ConnectedCommand.result(client.call("members.list", new JsonObject()));
+            JsonArray voters = ConnectedCommand.result(client.call("cluster.get", new JsonObject()))
+                    .getJsonObject("raft")
+                    .getJsonArray("voters");
+            flags.show(terminal, members, answer -> show(answer, voters));
+            return ExitStatus.OK;
+        });
     }
 
-    private void show(JsonObject answer) {
+    private void show(JsonObject answer, JsonArray voters) {
         TextTable table =
                 new TextTable("NAME", "STATE", "ZONE", "WEIGHT", "HTTP", "CLUSTER", "JOINED", "RELEASE", "VOTES");
         Documents.each(answer, "members")
@@ -41,7 +50,9 @@ final class MembersCommand implements Callable<Integer> {
                         member.getString("address"),
                         member.getString("joined"),
                         member.getString("release", "-"),
-                        member.getBoolean("votes", true) ? "yes" : "no"));
+                        voters.contains(member.getString("name"))
+                                ? "yes"
+                                : member.getBoolean("votes", true) ? "spare" : "no"));
         table.print(terminal.out());
     }
 }

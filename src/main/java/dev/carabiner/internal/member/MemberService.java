@@ -32,6 +32,7 @@ import dev.carabiner.internal.protocol.LockBounds;
 import dev.carabiner.internal.protocol.LockFailures;
 import dev.carabiner.internal.vertx.ContextTimers;
 import dev.carabiner.internal.vertx.Contexts;
+import dev.carabiner.internal.vertx.FilesInUse;
 import dev.carabiner.internal.vertx.SystemTicker;
 import dev.carabiner.internal.vertx.VertxTimers;
 import io.vertx.core.Context;
@@ -63,6 +64,7 @@ public final class MemberService {
     private final long startedMillis = System.currentTimeMillis();
     private final JoinProgress progress;
     private final VoterOperations voters;
+    private final FileReports files;
     private final JoiningOperations operations;
 
     private final AtomicBoolean leaving = new AtomicBoolean();
@@ -83,8 +85,9 @@ public final class MemberService {
         this.options = cluster.options();
         this.settings = new MemberSettings(options);
         this.progress = new JoinProgress(vertx, cluster);
+        this.files = new FileReports(cluster, new FilesInUse(vertx));
         this.voters = new VoterOperations(
-                cluster, this::view, () -> joined.orElseThrow().health(), startedMillis / 1000);
+                cluster, this::view, () -> joined.orElseThrow().health(), files, startedMillis / 1000);
         this.operations = new JoiningOperations(this::progress, voters);
         Contexts.onClose(vertx, closing -> {
             beginToStop();
@@ -299,6 +302,11 @@ public final class MemberService {
         cluster.onLockEventConsumers(locks.coordination(), events::listenedTo);
         // Not on the coordination context: if that hangs, the checks have to find out.
         here.health().follow(new ContextTimers(Contexts.create(vertx)), leaving::get);
+        locks.coordination()
+                .runOnContext(now -> files.start(
+                        locks.member().diagnosis().surveys(),
+                        ring,
+                        locks.member().timers()));
         joined = Optional.of(here);
         link.ifPresent(application -> application.joined(locks.member(), ring));
         operations.joined(new MemberOperations(
@@ -364,12 +372,12 @@ public final class MemberService {
      * never fails.
      */
     public Future<MemberStats> stats() {
-        return joined.map(here -> new StatsReader(vertx, cluster)
+        return joined.map(here -> new StatsReader(vertx, cluster, files)
                         .take(
                                 here.locks().coordination(),
                                 here.locks().member(),
                                 here.membership().ring().view()))
-                .orElseGet(() -> Future.succeededFuture(new StatsReader(vertx, cluster).early()));
+                .orElseGet(() -> Future.succeededFuture(new StatsReader(vertx, cluster, files).early()));
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.carabiner.internal.member;
 import dev.carabiner.MemberState;
 import dev.carabiner.internal.lock.service.LockStats;
 import dev.carabiner.internal.ports.JournalStats;
+import dev.carabiner.internal.protocol.CertificateDocument;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import java.util.Optional;
  * @param raft the state of the Raft members; empty if it is not known
  * @param journal how its journal has done; empty without a data directory
  * @param unusableFiles the settings whose file or address it cannot use at present
+ * @param tokenFiles how many different token files the members use
  */
 public record MemberStats(
         Optional<LockStats> locks,
@@ -24,10 +26,12 @@ public record MemberStats(
         Map<MemberState, Long> members,
         Optional<Raft> raft,
         Optional<JournalStats> journal,
-        List<String> unusableFiles) {
+        List<String> unusableFiles,
+        List<CertificateDocument> certificates,
+        int tokenFiles) {
     /** What is known before anything was read. */
     public static final MemberStats UNKNOWN =
-            new MemberStats(Optional.empty(), 0, Map.of(), Optional.empty(), Optional.empty(), List.of());
+            new MemberStats(Optional.empty(), 0, Map.of(), Optional.empty(), Optional.empty(), List.of(), List.of(), 0);
 
     public MemberStats {
         members = Map.copyOf(members);

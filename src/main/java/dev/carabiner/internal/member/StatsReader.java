@@ -6,7 +6,9 @@ import dev.carabiner.internal.lock.service.LockMember;
 import dev.carabiner.internal.lock.service.LockStats;
 import dev.carabiner.internal.ports.RaftStatus;
 import dev.carabiner.internal.ports.RingView;
+import dev.carabiner.internal.protocol.CertificateDocument;
 import dev.carabiner.internal.vertx.CallerPromise;
+import dev.carabiner.internal.vertx.FilesInUse;
 import dev.carabiner.internal.vertx.UnusableFiles;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -26,8 +28,10 @@ final class StatsReader {
 
     private final Vertx vertx;
     private final ClusterMember cluster;
+    private final FileReports files;
 
-    StatsReader(Vertx vertx, ClusterMember cluster) {
+    StatsReader(Vertx vertx, ClusterMember cluster, FileReports files) {
+        this.files = files;
         this.vertx = vertx;
         this.cluster = cluster;
     }
@@ -40,7 +44,9 @@ final class StatsReader {
                 Map.of(),
                 Optional.of(raft(cluster)),
                 cluster.registers().journal(),
-                UnusableFiles.of(vertx).settings());
+                UnusableFiles.of(vertx).settings(),
+                certificates(),
+                files.tokenFiles().size());
     }
 
     /** Reads the current statistics. Leaves out what does not answer within 2 s. */
@@ -52,7 +58,9 @@ final class StatsReader {
                         ring.members().stream().collect(Collectors.groupingBy(Member::state, Collectors.counting())),
                         Optional.of(raft(cluster)),
                         cluster.registers().journal(),
-                        UnusableFiles.of(vertx).settings()));
+                        UnusableFiles.of(vertx).settings(),
+                        certificates(),
+                        files.tokenFiles().size()));
     }
 
     private Future<Optional<LockStats>> locks(Context coordination, LockMember locks) {
@@ -83,5 +91,10 @@ final class StatsReader {
         status.group().ifPresent(group -> group.names()
                 .forEach(name -> isNamed.put(name, named.apply(group).contains(name))));
         return isNamed;
+    }
+
+    private List<CertificateDocument> certificates() {
+        return new FilesInUse(vertx)
+                .certificates().stream().map(CertificateDocument::parse).toList();
     }
 }

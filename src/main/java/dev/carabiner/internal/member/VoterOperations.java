@@ -12,6 +12,7 @@ import dev.carabiner.internal.protocol.ClusterDocument;
 import dev.carabiner.internal.vertx.CallerPromise;
 import dev.carabiner.internal.vertx.UnusableFiles;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -30,7 +31,11 @@ import java.util.stream.Stream;
  * @param health called only after it has joined
  */
 record VoterOperations(
-        ClusterMember cluster, Supplier<Optional<RingView>> ring, Supplier<MemberHealth> health, long startedSeconds)
+        ClusterMember cluster,
+        Supplier<Optional<RingView>> ring,
+        Supplier<MemberHealth> health,
+        FileReports reports,
+        long startedSeconds)
         implements ClusterOperations {
     @Override
     public boolean isQuorumLost() {
@@ -40,6 +45,11 @@ record VoterOperations(
     @Override
     public Duration requireQuorumContact() {
         return health.get().requireQuorumContact();
+    }
+
+    @Override
+    public JsonObject files() {
+        return reports.toJson();
     }
 
     @Override

@@ -4,13 +4,16 @@ import dev.carabiner.MemberState;
 import dev.carabiner.internal.gateway.GatewayGauges;
 import dev.carabiner.internal.lock.service.LockStats;
 import dev.carabiner.internal.member.MemberStats;
+import dev.carabiner.internal.protocol.CertificateDocument;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -32,6 +35,8 @@ final class MemberGauges {
     private final MeterRegistry registry;
     private final MultiGauge slowVoters;
     private final MultiGauge starvedVoters;
+    private final MultiGauge certificateStarts;
+    private final MultiGauge certificateEnds;
     private volatile Seen seen = new Seen(MemberStats.UNKNOWN, new GatewayGauges(0, 0, 0));
 
     /** All values, as of one moment. */
@@ -45,6 +50,14 @@ final class MemberGauges {
         this.starvedVoters = MultiGauge.builder("carabiner.raft.voter.starved")
                 .description("1 if this voter lacks processor time, as seen by this member")
                 .register(registry);
+        this.certificateStarts = MultiGauge.builder("carabiner.certificate.start.timestamp.seconds")
+                .description("When a certificate or CA that this member uses became valid")
+                .register(registry);
+        this.certificateEnds = MultiGauge.builder("carabiner.certificate.expiry.timestamp.seconds")
+                .description("When a certificate or CA that this member uses expires")
+                .register(registry);
+        gauge("carabiner.token.files", "Different token files that the members use", now -> now.member()
+                .tokenFiles());
         locks("carabiner.leases", "Live leases in the shards that this member serves", LockStats::leases);
         locks("carabiner.waits", "Queued lock requests in the shards that this member serves", LockStats::queued);
         locks("carabiner.waiting.callers", "Callers on this member that are waiting for a lock", LockStats::callers);
@@ -116,8 +129,20 @@ final class MemberGauges {
 
     void set(MemberStats member, GatewayGauges gateways) {
         seen = new Seen(member, gateways);
+        setCertificates(certificateStarts, CertificateDocument::begins);
+        setCertificates(certificateEnds, CertificateDocument::ends);
         setVoters(slowVoters, member.raft().map(MemberStats.Raft::slow).orElse(Map.of()));
         setVoters(starvedVoters, member.raft().map(MemberStats.Raft::starved).orElse(Map.of()));
+    }
+
+    private void setCertificates(MultiGauge gauge, Function<CertificateDocument, Instant> time) {
+        gauge.register(
+                seen.member().certificates().stream()
+                        .<MultiGauge.Row<?>>map(each -> MultiGauge.Row.of(
+                                Tags.of("setting", each.setting(), "subject", each.subject(), "serial", each.serial()),
+                                time.apply(each).getEpochSecond()))
+                        .toList(),
+                true);
     }
 
     private static void setVoters(MultiGauge gauge, Map<String, Boolean> voters) {

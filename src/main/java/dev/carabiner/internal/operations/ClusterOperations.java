@@ -6,6 +6,7 @@ import dev.carabiner.internal.protocol.BeginAnewArgs;
 import dev.carabiner.internal.protocol.ClusterDocument;
 import dev.carabiner.internal.protocol.LockFailures;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 
 /** The operations on the group of voters. They work without a quorum. */
@@ -35,4 +36,7 @@ public interface ClusterOperations {
 
     /** Carries out {@code cluster.beginAnew}, and returns the id of the new group. */
     Future<String> beginAnew(BeginAnewArgs args);
+
+    /** Returns the fields of {@code cluster.get} about certificates and token files. */
+    JsonObject files();
 }

@@ -356,6 +356,7 @@ public final class MemberOperations implements Operations {
 
     private Future<JsonObject> clusterGet() {
         boolean saturated = locks.coordinator().capacity().isSaturated();
-        return cluster.get().map(ClusterDocument::toJson).map(json -> json.put("saturated", saturated));
+        return cluster.get().map(ClusterDocument::toJson).map(json -> json.put("saturated", saturated)
+                .mergeIn(cluster.files()));
     }
 }

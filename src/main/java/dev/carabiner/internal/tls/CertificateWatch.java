@@ -4,15 +4,21 @@ import dev.carabiner.config.InvalidOptionException;
 import dev.carabiner.config.PemFile;
 import dev.carabiner.config.TlsFiles;
 import dev.carabiner.config.TlsIdentity;
+import dev.carabiner.internal.protocol.CertificateDocument;
+import dev.carabiner.internal.vertx.FilesInUse;
 import dev.carabiner.internal.vertx.UnusableFiles;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.lang.System.Logger.Level;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -29,6 +35,9 @@ import java.util.function.Function;
 public final class CertificateWatch {
     private static final System.Logger LOG = System.getLogger(CertificateWatch.class.getName());
     private static final Duration WARNING_INTERVAL = Duration.ofDays(1);
+
+    /** A bundle may have hundreds of CAs. Those that end first matter. */
+    private static final int PUBLISHED_LIMIT = 20;
 
     private final Vertx vertx;
     private final UnusableFiles unusableFiles;
@@ -52,6 +61,23 @@ public final class CertificateWatch {
         this.files = files;
         this.identity = identity;
         this.user = user;
+        publish();
+    }
+
+    private void publish() {
+        publish(files.certificate(), identity.chain());
+        files.authorities().ifPresent(file -> publish(file, identity.authorities()));
+    }
+
+    private void publish(PemFile file, List<X509Certificate> certificates) {
+        List<JsonObject> documents = certificates.stream()
+                .distinct()
+                .sorted(Comparator.comparing(X509Certificate::getNotAfter))
+                .limit(PUBLISHED_LIMIT)
+                .map(certificate ->
+                        CertificateDocument.of(file.key(), certificate).toJson())
+                .toList();
+        new FilesInUse(vertx).setCertificates(file.key(), new JsonArray(documents));
     }
 
     /** Checks the files, unless the previous check is still running. Call it on one event loop. */
@@ -95,6 +121,7 @@ public final class CertificateWatch {
         }
         return user.apply(fresh).onSuccess(used -> {
             identity = fresh;
+            publish();
             reminded = Optional.empty();
             LOG.log(Level.INFO, "new certificate in use: {0}", fresh);
         });

@@ -17,10 +17,12 @@ import dev.carabiner.internal.lock.service.LockStats;
 import dev.carabiner.internal.member.MemberStats;
 import dev.carabiner.internal.ports.JournalStats;
 import dev.carabiner.internal.ports.RaftStatus;
+import dev.carabiner.internal.protocol.CertificateDocument;
 import dev.carabiner.internal.protocol.Op;
 import io.vertx.core.Future;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +53,9 @@ final class ObservationTest {
                     2)),
             Optional.of(new JournalStats(
                     4_096, List.of(5L, 0L, 2L, 0L, 0L, 0L, 0L, 0L, 0L, 0L, 0L, 0L, 0L, 1L), 3_500_000_000L, 6, true)),
-            List.of("auth.tokens"));
+            List.of("auth.tokens"),
+            List.of(new CertificateDocument("cluster.tls.ca", "CN=ca", "1", Instant.EPOCH, Instant.ofEpochSecond(9))),
+            1);
 
     private final Observation observation = Observation.begin("1.2.3");
 

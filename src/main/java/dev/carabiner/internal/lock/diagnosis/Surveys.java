@@ -56,12 +56,12 @@ public final class Surveys {
         return json.getJsonArray(field).stream().map(JsonObject.class::cast);
     }
 
-    void register(String topic, UnaryOperator<JsonObject> responder) {
+    public void register(String topic, UnaryOperator<JsonObject> responder) {
         topics.put(topic, responder);
     }
 
     /** Sends a query whose responses do not matter, so it never waits for room among the surveys. */
-    void tellAll(String topic, JsonObject query) {
+    public void tellAll(String topic, JsonObject query) {
         RingView view = ring.view();
         MemberMessage message = new MemberMessage.Diagnostic(
                 view.version(), ports.memberId(), ++lastNumber, topic, OwnJson.text(query));

@@ -1866,6 +1866,25 @@ components:
         version: {type: string, description: The version of the program.}
         started: {$ref: '#/components/schemas/Instant'}
         format: {type: integer, minimum: 1, description: The current format of messages and registers.}
+        certificates:
+          type: array
+          description: The certificates and CAs that the members use. Members of older releases omit the field, and are not listed.
+          items:
+            type: object
+            additionalProperties: true
+            required: [member, setting, subject, serial, begins, ends, endsSoon]
+            properties:
+              member: {type: string}
+              setting: {type: string, description: The setting that names its file.}
+              subject: {type: string}
+              serial: {type: string}
+              begins: {type: string, format: date-time}
+              ends: {type: string, format: date-time}
+              endsSoon: {type: boolean, description: 'Whether it is in its last 30 days, or the last quarter of a shorter life.'}
+        tokenFiles:
+          type: array
+          description: The names of the members, grouped by the access tokens that they accept. There should be one group.
+          items: {type: array, items: {type: string}}
         unusableFiles:
           type: array
           items: {type: string}

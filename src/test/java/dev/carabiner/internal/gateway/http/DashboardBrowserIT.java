@@ -111,6 +111,21 @@ class DashboardBrowserIT {
     }
 
     @Test
+    void certificateNearItsEnd_andTokenFilesThatDiffer_areNamed() throws Exception {
+        JsonObject certificate =
+                JsonObject.of("member", "b", "subject", "CN=<b>", "ends", "2027-01-31T00:00:00Z", "endsSoon", true);
+        member.answer(
+                "cluster.get",
+                ShopDocuments.cluster("whole: all 3 voters are present", 1)
+                        .put("certificates", JsonArray.of(certificate))
+                        .put("tokenFiles", JsonArray.of(JsonArray.of("a", "b"), JsonArray.of("c"))));
+        open();
+
+        browser.awaitText("unusable", "Renew now: CN=<b> expires on 2027-01-31, at b.");
+        browser.awaitText("unusable", "differ between [a, b] and [c]");
+    }
+
+    @Test
     void unusableFile_isNamed_forAsLongAsTheMemberSaysSo() throws Exception {
         JsonObject cluster = ShopDocuments.cluster("whole: all 3 voters are present", 1);
         member.answer("cluster.get", cluster.copy().put("unusableFiles", JsonArray.of("auth.tokens", "http.tls.key")));

@@ -1,6 +1,7 @@
 // The banner on top: whether the cluster grants locks, and what to do if not.
 
 import { arrange, at, make, mark, write } from './dom.js';
+import { describeCertificates, warningsOfFiles } from './files.js';
 import { Recovery, withoutCommand } from './recovery.js';
 import { standing } from './source.js';
 import { age, clock, count, explain } from './words.js';
@@ -126,11 +127,14 @@ export class Health {
     const known = session.lostCluster ?? (standing(cluster, session).state === 'fresh' ? cluster.value : null);
     const unusable = known?.unusableFiles ?? [];
     this.#showFacts(known);
-    write(at('unusable'), unusable.length === 0 ? '' : describeUnusable(known.member, unusable));
+    const warnings = [...(unusable.length === 0 ? [] : [describeUnusable(known.member, unusable)]), ...warningsOfFiles(known ?? {})];
+    write(at('unusable'), warnings.join('\n'));
+    at('certificates').hidden = !known?.certificates?.length;
+    write(at('certificate-lines'), describeCertificates(known?.certificates ?? []).join('\n'));
     this.#showOthers(session);
     this.#showLink(session, told);
     const name = cluster.value?.cluster ?? session.cluster;
-    const alarm = told.level === 'bad' ? '✕ ' : told.level === 'warn' || unusable.length > 0 ? '! ' : '';
+    const alarm = told.level === 'bad' ? '✕ ' : told.level === 'warn' || warnings.length > 0 ? '! ' : '';
     write(at('cluster-name'), name ?? 'Carabiner');
     write(
       at('where'),
