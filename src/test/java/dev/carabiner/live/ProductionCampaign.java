@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.carabiner.Platform;
 import dev.carabiner.build.Programs;
-import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.internal.base.text.ShellWords;
 import dev.carabiner.internal.cli.ChildProcess;
 import java.io.IOException;
@@ -13,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,7 +27,9 @@ import org.junit.jupiter.api.io.TempDir;
  * the script and the jar in {@code target}.
  */
 final class ProductionCampaign {
-    private static final List<String> NAMES = List.of("a", "b", "c", "d");
+    /** The last host replaces the first. */
+    private static final List<String> NAMES = List.of("a", "b", "c", "d", "a");
+
     private static final String AS_ADMIN = ". shop/admin.env; ";
 
     @TempDir
@@ -64,8 +66,8 @@ final class ProductionCampaign {
     }
 
     @Test
-    void manual_leadsToALock_thatOutlastsANewHostAndNewCertificates() throws Exception {
-        operator().run(manual("init shop a="));
+    void manual_leadsToALock_thatOutlastsTwoYearsOfChanges() throws Exception {
+        operator().run(manual("init shop a=10.0.0.1"));
         startMembers("a", "b", "c");
         assertLockAndWholeCluster();
         assertThat(hosts.get(0).run("systemd-analyze verify /etc/systemd/system/carabiner.service 2>&1"))
@@ -77,24 +79,25 @@ final class ProductionCampaign {
         holder.awaitLine(line -> line.matches("\\d+"), EmptyHost.TIMEOUT);
 
         operator().run(manual("init shop d="));
+        update(0, 1, 2);
         startMembers("d");
-        operator().run(manual("--renew"));
-        for (int i = 0; i < NAMES.size(); i++) {
-            copy(NAMES.get(i), i);
-            hosts.get(i).run(manual("a/member.pem").replace(" a/", " " + NAMES.get(i) + "/"));
-        }
-        TestCluster.awaitUntil(
-                "gateways and members use the new certificates", EmptyHost.TIMEOUT, () -> members.stream()
-                        .allMatch(member -> member.err().stream()
-                                        .filter(line -> line.contains("new certificate in use"))
-                                        .count()
-                                >= 2));
+        assertOnlyTheGatewayIsOpen(operator());
 
-        String atNewHost = AS_ADMIN + "CARABINER_URL=https://" + networks.get(0).host(3) + ":8080; ";
-        assertThat(operator().run(atNewHost + "carabiner members").lines())
-                .filteredOn(line -> line.contains("active"))
-                .hasSize(4);
-        assertThat(operator().run(atNewHost + "carabiner lock-info held"))
+        operator().run(manual("init shop a=10.0.0.5"));
+        drain(0);
+        update(1, 2, 3);
+        startMembers("a");
+        operator().run(manual("--remove"));
+        drain(1);
+        update(2, 3, 4);
+        assertOnlyTheGatewayIsOpen(hosts.get(1));
+        for (int host : List.of(3, 4)) {
+            restart(host);
+        }
+        rotateAToken();
+        ageAndRenewACertificate();
+
+        assertThat(operator().run(AS_ADMIN + "carabiner lock-info held"))
                 .contains(holder.out().get(0));
         holder.process().getOutputStream().write('\n');
         holder.process().getOutputStream().close();
@@ -118,6 +121,90 @@ final class ProductionCampaign {
         }
     }
 
+    private void rotateAToken() throws Exception {
+        String add = "carabiner token billing --scope ring:read --file shop/tokens.yaml | grep -o 'cbn_[^ ]*' > ";
+        operator().run("cp shop/tokens.yaml before; " + add + "old; carabiner init shop");
+        update(2, 3, 4);
+        operator().run("cp before shop/tokens.yaml; " + add + "new; carabiner init shop");
+        update(2, 3);
+        awaitStatus(status -> status.contains("token files differ between [a] and [c, d]"));
+        update(4);
+        awaitStatus(status -> !status.contains("differ"));
+        assertThat(
+                        operator()
+                                .run(
+                                        AS_ADMIN
+                                                + "for token in old new; do carabiner members --credential $(cat $token) > /dev/null || echo $token $?; done"))
+                .isEqualTo("old 77");
+    }
+
+    /** The hosts share one clock, so two years pass by a certificate that is 710 days old. */
+    private void ageAndRenewACertificate() throws Exception {
+        operator().run("""
+                openssl pkcs12 -export -in shop/ca-key.pem -name ca -out old.p12 -passout pass:secret
+                keytool -keystore old.p12 -storepass secret -genkeypair -alias c -keyalg EC -signer ca -dname CN=c \
+                  -startdate -710d -validity 730 -ext san=dns:c,ip:%s
+                keytool -keystore old.p12 -storepass secret -delete -alias ca
+                openssl pkcs12 -in old.p12 -passin pass:secret -nodes -clcerts -out shop/c/member.pem
+                """.formatted(networks.get(0).host(2)));
+        update(2);
+        awaitStatus(status -> status.contains("RENEW NOW: certificate CN=c"));
+        Files.writeString(operator().home().resolve("prometheus.yaml"), """
+                global: {scrape_interval: 3s, evaluation_interval: 1s}
+                rule_files: ['%s']
+                scrape_configs:
+                  - {job_name: shop, scheme: https, tls_config: {ca_file: shop/ca.pem}, authorization: {credentials_file: new}, static_configs: [{targets: ['%s:8080']}]}
+                """.formatted(
+                Path.of("docker/alerts.yaml").toAbsolutePath(), networks.get(0).host(2)));
+        var unused = operator()
+                .start(
+                        "exec prometheus --config.file prometheus.yaml --storage.tsdb.path metrics --web.listen-address 127.0.0.1:9090");
+        String fires =
+                " curl -s http://127.0.0.1:9090/api/v1/alerts | grep -q CarabinerCertificateExpiring; do sleep 1; done";
+        operator().run("until" + fires);
+
+        operator().run(manual("--renew"));
+        update(2, 3, 4);
+        operator().run("while" + fires);
+        awaitStatus(status -> !status.contains("RENEW"));
+    }
+
+    private void assertOnlyTheGatewayIsOpen(EmptyHost from) throws InterruptedException {
+        assertThat(from.run("for port in 5701 5801 5901 8080; do ! timeout 2 bash -c \": > /dev/tcp/"
+                        + networks.get(0).host(2) + "/$port\" || echo $port; done"))
+                .isEqualTo("8080");
+    }
+
+    private void update(int... numbers) throws Exception {
+        for (int host : numbers) {
+            String name = NAMES.get(host);
+            copy(name, host);
+            hosts.get(host)
+                    .run(manual("a/member.pem").replace("a/member.pem", name + "/*.pem " + name + "/*.yaml")
+                            + "; nft -f " + name + "/carabiner.nft");
+        }
+    }
+
+    private void drain(int host) throws InterruptedException {
+        awaitStatus(status -> status.contains("whole"));
+        operator().run(AS_ADMIN + "carabiner drain " + NAMES.get(host));
+        assertThat(members.get(host).awaitExit(EmptyHost.TIMEOUT)).isZero();
+    }
+
+    private void restart(int host) throws InterruptedException {
+        awaitStatus(status -> status.contains("whole"));
+        members.get(host).terminate();
+        assertThat(members.get(host).awaitExit(EmptyHost.TIMEOUT)).isZero();
+        members.set(host, hosts.get(host).startUnit());
+        members.get(host).awaitStart(EmptyHost.TIMEOUT);
+    }
+
+    private void awaitStatus(Predicate<String> wanted) throws InterruptedException {
+        for (int tries = 0; !wanted.test(operator().run(AS_ADMIN + "carabiner cluster")); tries++) {
+            assertThat(tries).as("tries").isLessThan(60);
+        }
+    }
+
     private void assertLockAndWholeCluster() throws Exception {
         assertThat(operator().run(manual("I have the lock"))).isEqualTo("I have the lock");
         assertThat(operator().run(AS_ADMIN + "carabiner cluster")).contains("whole", "restart of all members: yes");
@@ -128,12 +215,14 @@ final class ProductionCampaign {
         for (String name : names) {
             EmptyHost host = hosts.get(members.size());
             copy(name, members.size());
-            host.run(manual("useradd")
-                    .replace(" a/", " " + name + "/")
+            String steps = Files.exists(host.home().resolve(name).resolve("carabiner.nft"))
+                    ? manual("useradd") + "nft -f /etc/carabiner.nft"
+                    : manual("useradd").replaceAll(".*nft.*|carabiner-firewall ", "");
+            host.run(steps.replace(" a/", " " + name + "/")
                     .replace("systemctl enable --now", "systemctl --root / enable"));
             members.add(host.startUnit());
         }
-        for (ChildProcess member : members) {
+        for (ChildProcess member : members.subList(members.size() - names.length, members.size())) {
             member.awaitLine(line -> line.startsWith("carabiner ready "), EmptyHost.TIMEOUT);
         }
     }
