@@ -23,6 +23,7 @@ import java.util.stream.Stream;
  * @param atMost the maximum hold, counted from the grant; zero for none. See {@link #heldAtMost}
  * @param holding the leases that the caller holds while it waits; see {@link #whileHolding(List)}
  * @param otherLimits whether a semaphore may be in use with other limits
+ * @param releasesInBackground whether {@code withLock} completes before its release is confirmed
  */
 public record LockOptions(
         Mode mode,
@@ -36,7 +37,8 @@ public record LockOptions(
         Duration atLeast,
         Duration atMost,
         List<Held> holding,
-        boolean otherLimits) {
+        boolean otherLimits,
+        boolean releasesInBackground) {
     /** How many leases a request may name in {@link #whileHolding}. */
     public static final int MAX_HOLDING = 100;
 
@@ -76,6 +78,36 @@ public record LockOptions(
             throw refusal("holding", holding.size() + " leases", "at most " + MAX_HOLDING);
         }
         holding = List.copyOf(holding);
+    }
+
+    /** Options with which {@code withLock} awaits its release. */
+    public LockOptions(
+            Mode mode,
+            int permits,
+            int limit,
+            Duration ttl,
+            Duration waiting,
+            boolean renewing,
+            String holder,
+            boolean endsWithVerticle,
+            Duration atLeast,
+            Duration atMost,
+            List<Held> holding,
+            boolean otherLimits) {
+        this(
+                mode,
+                permits,
+                limit,
+                ttl,
+                waiting,
+                renewing,
+                holder,
+                endsWithVerticle,
+                atLeast,
+                atMost,
+                holding,
+                otherLimits,
+                false);
     }
 
     /** Options without a maximum hold, held leases and other limits. */
@@ -254,6 +286,18 @@ public record LockOptions(
         return with(copy -> copy.otherLimits = true);
     }
 
+    /**
+     * The same options, with which {@code withLock} and {@code withLocks} complete without awaiting their
+     * release. That saves the caller a round trip to the quorum. But a break of the lease may then go
+     * unnoticed, and the next acquire may find the lock still held, so let that one wait.
+     *
+     * <p>With 128 such releases in flight, further calls await theirs. Closing the client or member
+     * awaits them all, as it does any release. A lease of {@code acquire} is released as usual.
+     */
+    public LockOptions releasingInBackground() {
+        return with(copy -> copy.releasesInBackground = true);
+    }
+
     private LockOptions withMode(Mode other, int wanted, int ofLimit) {
         return with(copy -> {
             copy.mode = other;
@@ -282,6 +326,7 @@ public record LockOptions(
         Duration atMost = atMost();
         List<Held> holding = holding();
         boolean otherLimits = otherLimits();
+        boolean releasesInBackground = releasesInBackground();
 
         LockOptions toOptions() {
             return new LockOptions(
@@ -296,7 +341,8 @@ public record LockOptions(
                     atLeast,
                     atMost,
                     holding,
-                    otherLimits);
+                    otherLimits,
+                    releasesInBackground);
         }
     }
 }

@@ -259,7 +259,7 @@ public final class LinkedLocks implements Locks, ScopedLocks {
         // The lease arrives on the context of the caller, so the work begins there.
         return request(name, options, Use.WORK, caller)
                 .granted()
-                .compose(lease -> work.run((LinkedLease) lease, caller, () -> function.apply(lease)));
+                .compose(lease -> work.run((LinkedLease) lease, options, caller, () -> function.apply(lease)));
     }
 
     @Override
@@ -267,7 +267,7 @@ public final class LinkedLocks implements Locks, ScopedLocks {
             Collection<String> names, LockOptions options, Function<LeaseSet, Future<T>> function) {
         Optional<CallingVerticle> caller = context.verticle();
         return acquireAll(names, options, Use.WORK, caller)
-                .compose(set -> work.run(set, caller, () -> function.apply(set)));
+                .compose(set -> work.run(set, options, caller, () -> function.apply(set)));
     }
 
     @Override

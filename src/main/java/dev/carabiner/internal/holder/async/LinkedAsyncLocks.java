@@ -46,7 +46,7 @@ public record LinkedAsyncLocks(
             if (stage.isDone()) {
                 return false;
             }
-            delivery.relay(releaseAfter(start(() -> function.apply(several(set, options))), set), stage);
+            delivery.relay(releaseAfter(start(() -> function.apply(several(set, options))), set, options), stage);
             return true;
         });
     }
@@ -79,11 +79,11 @@ public record LinkedAsyncLocks(
     }
 
     /** The outcome of the work, after the release. Nothing but the end of the work begins that. */
-    private <T> CompletionStage<T> releaseAfter(CompletionStage<T> working, LinkedLeaseSet set) {
+    private <T> CompletionStage<T> releaseAfter(CompletionStage<T> working, LinkedLeaseSet set, LockOptions options) {
         CompletableFuture<T> outcome = new CompletableFuture<>();
         var unusedEnd = working.whenComplete((result, failure) -> {
             boolean heldToTheEnd = set.isHeld();
-            var unusedRelease = steps.begin(() -> work.release(set))
+            var unusedRelease = steps.begin(() -> work.release(set, options.releasesInBackground()))
                     .exceptionally(closed -> true)
                     .thenAccept(lasted -> {
                         if (failure == null && heldToTheEnd && lasted) {

@@ -6,6 +6,7 @@ import dev.carabiner.BlockingLocks;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.Lease;
 import dev.carabiner.LockException;
+import dev.carabiner.LockOptions;
 import dev.carabiner.internal.holder.lease.Holding;
 import dev.carabiner.internal.holder.lease.LinkedLease;
 import dev.carabiner.internal.holder.lease.ServiceErrors;
@@ -65,11 +66,15 @@ abstract sealed class BlockingHolding {
 
     /** Releases, and waits a limited time. Returns false if a lease is known to have been lost. */
     boolean release() {
+        return release(/* inBackground= */ false);
+    }
+
+    private boolean release(boolean inBackground) {
         boolean heldToTheEnd = isHeld();
         CompletableFuture<Boolean> lasted = shared.threads()
                 .begin(() -> {
                     held.releaseHere().onFailure(failure -> warnUnlessLost("release", failure));
-                    return shared.work().release(held);
+                    return shared.work().release(held, inBackground);
                 })
                 .exceptionally(closed -> true);
         return (Relocation.isOnEventLoop() || BlockedThreads.join(lasted)) && heldToTheEnd;
@@ -100,7 +105,8 @@ abstract sealed class BlockingHolding {
     }
 
     /** Runs work on this thread, and then releases the leases. */
-    <L, T extends @Nullable Object, E extends Exception> T run(L self, BlockingLocks.Work<L, T, E> work) throws E {
+    <L, T extends @Nullable Object, E extends Exception> T run(
+            L self, LockOptions options, BlockingLocks.Work<L, T, E> work) throws E {
         if (!isHeld()) {
             held.holdAtLeast(Duration.ZERO); // Another caller must be able to do the work.
             close();
@@ -113,7 +119,7 @@ abstract sealed class BlockingHolding {
             result = work.run(self);
         } finally {
             leave.run();
-            lasted = release();
+            lasted = release(options.releasesInBackground());
         }
         if (!lasted) {
             throw new LockException(LeasedWork.overlapped(held));

@@ -101,7 +101,7 @@ public final class LinkedBlockingLocks implements BlockingLocks {
     public <T extends @Nullable Object, E extends Exception> T withLock(
             String name, LockOptions options, Work<BlockingLease, T, E> work) throws E, InterruptedException {
         BlockingHolding.One lease = acquire(name, options);
-        return lease.run(lease, work);
+        return lease.run(lease, options, work);
     }
 
     @Override
@@ -109,7 +109,7 @@ public final class LinkedBlockingLocks implements BlockingLocks {
             Collection<String> names, LockOptions options, Work<BlockingLeaseSet, T, E> work)
             throws E, InterruptedException {
         BlockingHolding.Several leases = acquireAll(names, options);
-        return leases.run(leases, work);
+        return leases.run(leases, options, work);
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.carabiner.internal.holder.scope;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.LockException;
+import dev.carabiner.LockOptions;
 import dev.carabiner.internal.holder.lease.HolderContext;
 import dev.carabiner.internal.holder.lease.HolderContext.CallingVerticle;
 import dev.carabiner.internal.holder.lease.Holding;
@@ -14,9 +15,14 @@ import java.util.function.Supplier;
 
 /** Runs work under leases, releases them afterwards, and fails if a lease was lost meanwhile. */
 public final class LeasedWork {
+    private static final int BACKGROUND_LIMIT = 128;
+
     private final HolderContext context;
     private final CallerScopes scopes;
     private final ThreadLocal<Integer> depth = ThreadLocal.withInitial(() -> 0);
+
+    /** Owned by the holder's context. */
+    private int backgroundReleases;
 
     public LeasedWork(HolderContext context, CallerScopes scopes) {
         this.context = context;
@@ -35,12 +41,13 @@ public final class LeasedWork {
     }
 
     /** Runs the work, and then releases the leases. Must be called on the caller's context. */
-    public <T> Future<T> run(Holding held, Optional<CallingVerticle> caller, Supplier<Future<T>> work) {
+    public <T> Future<T> run(
+            Holding held, LockOptions options, Optional<CallingVerticle> caller, Supplier<Future<T>> work) {
         Promise<T> promise = context.promise();
         begin(held, caller, work).onComplete(worked -> {
             boolean heldToTheEnd = held.isHeld();
             context.run(
-                    () -> release(held).onSuccess(lasted -> {
+                    () -> release(held, options.releasesInBackground()).onSuccess(lasted -> {
                         if (worked.succeeded() && !(heldToTheEnd && lasted)) {
                             promise.fail(overlapped(held));
                         } else {
@@ -76,10 +83,16 @@ public final class LeasedWork {
     /**
      * Releases, and waits a limited time for the confirmation. Runs on the holder's context.
      *
+     * @param inBackground whether not to wait, as long as few releases are in flight
      * @return false if the service or the holder knows that a lease was already lost; never fails
      */
-    public Future<Boolean> release(Holding held) {
+    public Future<Boolean> release(Holding held, boolean inBackground) {
         Future<Void> released = held.releaseHere();
+        if (inBackground && !released.isComplete() && backgroundReleases < BACKGROUND_LIMIT) {
+            backgroundReleases++;
+            released.onComplete(over -> backgroundReleases--);
+            return Future.succeededFuture(true);
+        }
         return withinReleaseTimeout(released).map(over -> !ServiceErrors.is(ErrorCode.LOST, released.cause()));
     }
 
