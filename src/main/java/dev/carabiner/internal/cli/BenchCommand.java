@@ -69,9 +69,9 @@ final class BenchCommand implements Callable<Integer> {
             names = "--load",
             paramLabel = "NAME",
             split = ",",
-            description =
-                    "Loads to run. Part of --locks: cold, crowd, alone, separate, hot, idle, gateways,"
-                            + " renewals, waits, names, table. Added by --full: client, tls, peers, disk, production, growth, entities.")
+            description = "Loads to run. Part of --locks: cold, crowd, alone, separate, hot, idle, gateways,"
+                    + " renewals, waits, names, table. Added by --full: client, spread, background, tls, peers,"
+                    + " disk, production, growth, entities.")
     private List<String> named = new ArrayList<>();
 
     @Option(

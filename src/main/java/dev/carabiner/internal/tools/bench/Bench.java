@@ -102,6 +102,8 @@ public final class Bench implements AutoCloseable {
             case HOT -> new HotLockBench(stage).run();
             case CLIENT -> new ClientBench(stage).besideOthers();
             case PRODUCTION -> new ClientBench(stage).inProduction();
+            case SPREAD -> new HotLockBench(stage).spread();
+            case BACKGROUND -> new ClientBench(stage).releasingInBackground();
             case IDLE -> new LockBench(stage).idle();
             case GATEWAYS -> new GatewayBench(stage).run();
             case TLS -> new LockBench(stage).beside(Setup.TLS);

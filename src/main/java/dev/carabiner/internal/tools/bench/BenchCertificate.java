@@ -1,36 +1,32 @@
 package dev.carabiner.internal.tools.bench;
 
 import dev.carabiner.internal.access.ApiToken;
+import dev.carabiner.internal.tls.Authority;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.SecureRandom;
-import java.util.Base64;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
- * A certificate for 127.0.0.1 with its key, which all members of a cluster share. It is its own
- * authority. The files are gone once this is closed.
+ * A certificate for 127.0.0.1 with its key, which all members of a cluster share.
+ * The files are gone once this is closed.
  */
 final class BenchCertificate implements AutoCloseable {
-    private static final String ALIAS = "member";
-    /** For a key that no one else ever trusts. */
-    private static final String PASSWORD = "carabiner";
 
     private final Path directory;
-    private final Path store;
+    private final Path ca;
     private final Path pem;
     private final Path tokens;
     private final String token = ApiToken.generate(new SecureRandom());
 
     private BenchCertificate(Path directory) {
         this.directory = directory;
-        this.store = directory.resolve("member.p12");
+        this.ca = directory.resolve("ca.pem");
         this.pem = directory.resolve("member.pem");
         this.tokens = directory.resolve("tokens.yaml");
     }
@@ -38,8 +34,10 @@ final class BenchCertificate implements AutoCloseable {
     static BenchCertificate create() throws IOException, GeneralSecurityException, InterruptedException {
         BenchCertificate created = new BenchCertificate(Files.createTempDirectory("carabiner-bench"));
         try {
-            created.generate();
-            created.convert();
+            Authority authority = Authority.create();
+            Files.writeString(created.ca, authority.certificatePem());
+            Files.writeString(
+                    created.pem, authority.issue(List.of("127.0.0.1"), 30).pem());
             return created;
         } catch (IOException | GeneralSecurityException | InterruptedException | RuntimeException failure) {
             created.close();
@@ -47,56 +45,10 @@ final class BenchCertificate implements AutoCloseable {
         }
     }
 
-    /** Calls the tool of the JDK, which has no public API for that. */
-    private void generate() throws IOException, InterruptedException {
-        Process keytool = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "keytool")
-                                .toString(),
-                        "-genkeypair",
-                        "-alias",
-                        ALIAS,
-                        "-keyalg",
-                        "EC",
-                        "-keysize",
-                        "256",
-                        "-dname",
-                        "CN=carabiner-bench",
-                        "-ext",
-                        "san=ip:127.0.0.1",
-                        "-validity",
-                        "30",
-                        "-storetype",
-                        "PKCS12",
-                        "-keystore",
-                        store.toString(),
-                        "-storepass",
-                        PASSWORD)
-                .redirectErrorStream(true)
-                .start();
-        String said = new String(keytool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (keytool.waitFor() != 0) {
-            throw new IOException("keytool: " + said.strip());
-        }
-    }
-
-    private void convert() throws IOException, GeneralSecurityException {
-        char[] password = PASSWORD.toCharArray();
-        KeyStore made = KeyStore.getInstance(store.toFile(), password);
-        Files.writeString(
-                pem,
-                block("PRIVATE KEY", made.getKey(ALIAS, password).getEncoded())
-                        + block("CERTIFICATE", made.getCertificate(ALIAS).getEncoded()));
-    }
-
-    private static String block(String type, byte[] bytes) {
-        return "-----BEGIN " + type + "-----\n" + Base64.getMimeEncoder().encodeToString(bytes) + "\n-----END " + type
-                + "-----\n";
-    }
-
     /** Returns the settings with which a member uses this certificate. */
     Map<String, String> settings() {
         String file = pem.toString();
-        return Map.of("cluster.tls.certificate", file, "cluster.tls.key", file, "cluster.tls.ca", file);
+        return Map.of("cluster.tls.certificate", file, "cluster.tls.key", file, "cluster.tls.ca", ca.toString());
     }
 
     /** Returns settings that also secure and limit the gateway, as on a network. */
@@ -116,12 +68,16 @@ final class BenchCertificate implements AutoCloseable {
 
     /** Returns what a client of such a gateway needs in its order. */
     JsonObject access() {
-        return JsonObject.of("ca", pem.toString(), "token", token);
+        return files().put("token", token);
+    }
+
+    JsonObject files() {
+        return JsonObject.of("ca", ca.toString(), "certificate", pem.toString());
     }
 
     @Override
     public void close() throws IOException {
-        Files.deleteIfExists(store);
+        Files.deleteIfExists(ca);
         Files.deleteIfExists(pem);
         Files.deleteIfExists(tokens);
         Files.delete(directory);

@@ -25,7 +25,27 @@ record ClientBench(Stage stage) {
 
     void inProduction() throws InterruptedException {
         play(order -> List.of(
-                side(Setup.PRODUCTION.label(), Setup.PRODUCTION, order), side("Java client", Setup.CARABINER, order)));
+                side(Setup.PRODUCTION.label(), Setup.PRODUCTION, order),
+                side("Java client", Setup.CARABINER, order),
+                stage.clusters().side(Setup.REDISSON_PRODUCTION, order),
+                stage.clusters().side(Setup.ETCD_ON_DISK, order),
+                stage.clusters().side(Setup.REDISSON, order)));
+    }
+
+    void releasingInBackground() throws InterruptedException {
+        for (Setup setup : List.of(Setup.CARABINER, Setup.PRODUCTION)) {
+            stage.play(
+                    "`withLock` of one caller, " + (setup == Setup.PRODUCTION ? setup.label() : "in memory"),
+                    stage.rounds().warmUp(),
+                    side(
+                            "releasing in the background",
+                            setup,
+                            Api.WEB_SOCKET.separate(1).put("background", true)),
+                    side(
+                            "awaiting the release",
+                            setup,
+                            Api.WEB_SOCKET.separate(1).put("background", false)));
+        }
     }
 
     private void play(Function<JsonObject, List<Side>> sides) throws InterruptedException {
@@ -45,7 +65,7 @@ record ClientBench(Stage stage) {
         }
     }
 
-    private Side side(String name, Setup setup, JsonObject order) {
+    Side side(String name, Setup setup, JsonObject order) {
         return new Side(name, turn -> {
             MeasuredCluster cluster = stage.clusters().started(setup);
             List<BenchProcess> all = new ArrayList<>(cluster.members());
@@ -62,7 +82,7 @@ record ClientBench(Stage stage) {
             BenchProcess client =
                     stage.clusters().started(setup.client()).members().get(0);
             all.add(client);
-            return Cost.ofWork(all, cluster.roles(), client, addressed, turn);
+            return Cost.ofWork(all, cluster.roles(), List.of(client), addressed, turn);
         });
     }
 }

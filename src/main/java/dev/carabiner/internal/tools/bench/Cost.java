@@ -7,6 +7,7 @@ import dev.carabiner.internal.tools.bench.report.ThreadFigure;
 import dev.carabiner.internal.tools.bench.report.ThreadFigure.Measure;
 import dev.carabiner.internal.tools.bench.report.ThreadFigure.Role;
 import dev.carabiner.internal.tools.bench.report.ThreadKind;
+import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,28 +43,29 @@ final class Cost {
     /** Lets the callers in one of the processes follow an order for a turn. */
     static Sample ofWork(List<BenchProcess> all, BenchProcess callers, JsonObject order, Turn turn)
             throws TimeoutException {
-        return ofWork(all, process -> process == callers ? Role.CALLERS : Role.OTHERS, callers, order, turn);
+        return ofWork(all, process -> process == callers ? Role.CALLERS : Role.OTHERS, List.of(callers), order, turn);
     }
 
-    /** The same, where the role of each process is known. */
+    /** The same, where the role of each process is known, and several may follow the order at once. */
     static Sample ofWork(
             List<BenchProcess> all,
             Function<BenchProcess, Role> roles,
-            BenchProcess callers,
+            List<BenchProcess> callers,
             JsonObject order,
             Turn turn)
             throws TimeoutException {
         List<JsonObject> allocatedBefore = allocated(all);
         List<ThreadUsage> threadsBefore = threads(all, allocatedBefore);
         Optional<Usage> before = usage(all);
-        JsonObject done = callers.ask(order.copy().put("millis", turn.length().toMillis()));
+        JsonObject done =
+                perform(callers, order.copy().put("millis", turn.length().toMillis()));
         Optional<Usage.Difference> used = since(before, all);
 
         double operations = done.getDouble("operations");
         double rate = operations * 1e9 / done.getDouble("nanos");
         Map<Figure, Double> figures = new EnumMap<>(Figure.class);
         figures.put(Figure.RATE, rate);
-        figures.put(Figure.MEAN, order.getInteger("callers") * 1e6 / rate);
+        figures.put(Figure.MEAN, 1e6 * callers.size() * order.getInteger("callers") / rate);
         REPORTED_FIGURES.forEach((field, figure) ->
                 Optional.ofNullable(done.getDouble(field)).ifPresent(value -> figures.put(figure, value)));
         // This fails if a member has ended, which the callers need not have noticed.
@@ -93,6 +95,21 @@ final class Cost {
             sum.writtenBytes().ifPresent(bytes -> figures.put(Figure.WRITTEN, bytes / operations));
         });
         return new Sample(figures, byThread, Optional.empty());
+    }
+
+    /** Percentiles do not add up, so several processes report only a rate. */
+    private static JsonObject perform(List<BenchProcess> callers, JsonObject order) throws TimeoutException {
+        if (callers.size() == 1) {
+            return callers.get(0).ask(order);
+        }
+        List<JsonObject> done = BenchProcess.await(Future.join(
+                        callers.stream().map(each -> each.tell(order)).toList()))
+                .list();
+        return JsonObject.of(
+                "operations",
+                done.stream().mapToLong(each -> each.getLong("operations")).sum(),
+                "nanos",
+                done.stream().mapToLong(each -> each.getLong("nanos")).max().orElseThrow());
     }
 
     /** Waits, and returns what one of the members has used meanwhile, on average. */

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.carabiner.internal.tools.bench.member.Api;
 import dev.carabiner.internal.tools.bench.report.Aim;
 import dev.carabiner.internal.tools.bench.report.Figure;
+import dev.carabiner.internal.tools.bench.report.Place;
 import dev.carabiner.internal.tools.bench.report.Sample;
 import dev.carabiner.internal.tools.bench.report.Series;
 import io.vertx.core.json.JsonObject;
@@ -16,6 +17,7 @@ import java.util.UUID;
 record HotLockBench(Stage stage) {
     private static final Duration HOLD = Duration.ofMillis(2);
     private static final int CROWD = 60;
+    private static final int AT_EACH_MEMBER = 5;
     private static final Duration CROWD_HOLD = Duration.ofMillis(5);
 
     /** So many callers, each of which keeps the lock for so long. */
@@ -38,6 +40,27 @@ record HotLockBench(Stage stage) {
         for (int callers : stage.ifFull(16, 64)) {
             play(new Contention(callers, HOLD));
         }
+    }
+
+    /** Puts the callers at all three members, as an application does. */
+    void spread() throws InterruptedException {
+        Contention all = new Contention(3 * AT_EACH_MEMBER, Duration.ZERO);
+        JsonObject each = Api.LOCKS.hot("bench-hot", AT_EACH_MEMBER, Duration.ZERO);
+        stage.play(
+                all.work(),
+                new Side("in three members", turn -> {
+                    MeasuredCluster cluster = stage.clusters().warmed(Setup.CARABINER);
+                    return Cost.ofWork(cluster.members(), cluster.roles(), cluster.members(), each, turn);
+                }),
+                new Side("all in the leader", turn -> work(Setup.CARABINER, all).during(turn.at(Place.LEADER))));
+        ClientBench clients = new ClientBench(stage);
+        JsonObject order = Api.WEB_SOCKET.hot("bench-hot", all.callers(), Duration.ZERO);
+        stage.play(
+                "clients, " + all.work(),
+                stage.rounds().warmUp(),
+                clients.side(
+                        "a client at each member", Setup.CARABINER, order.copy().put("spread", true)),
+                clients.side("one client", Setup.CARABINER, order));
     }
 
     void beside(Setup other, int callers) throws InterruptedException {

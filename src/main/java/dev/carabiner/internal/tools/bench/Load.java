@@ -18,6 +18,7 @@ public enum Load {
     SEPARATE,
     HOT,
     CLIENT,
+    SPREAD,
     IDLE,
     GATEWAYS,
     TLS,
@@ -25,6 +26,7 @@ public enum Load {
     PEERS,
     DISK,
     PRODUCTION,
+    BACKGROUND,
     GROWTH,
     RENEWALS,
     WAITS,
@@ -35,8 +37,8 @@ public enum Load {
 
     /** Returns the loads of a run without flags: among them are all with an aim. */
     public static Set<Load> usual() {
-        return EnumSet.complementOf(
-                EnumSet.of(RING, CLIENT, TLS, PEERS, DISK, PRODUCTION, GROWTH, ENTITIES, REGISTERS));
+        return EnumSet.complementOf(EnumSet.of(
+                RING, CLIENT, SPREAD, TLS, PEERS, DISK, PRODUCTION, BACKGROUND, GROWTH, ENTITIES, REGISTERS));
     }
 
     /** Whether this load measures the lock service. */
@@ -56,6 +58,7 @@ public enum Load {
             case ALONE -> List.of(Setup.CARABINER, Setup.PLAIN);
             case SEPARATE -> List.of(Setup.CARABINER, Setup.PLAIN, Setup.REDISSON, Setup.BASELINE);
             case HOT, CLIENT -> List.of(Setup.CARABINER, Setup.REDISSON, Setup.BASELINE);
+            case SPREAD, PRODUCTION, BACKGROUND -> List.of(Setup.CARABINER, Setup.CLIENT, Setup.PRODUCTION);
             case IDLE, GATEWAYS -> List.of(Setup.CARABINER, Setup.BASELINE);
             default -> List.of(Setup.CARABINER);
         };

@@ -65,7 +65,7 @@ final class MeasuredCluster implements AutoCloseable {
     @CanIgnoreReturnValue
     Sample work(JsonObject order, Turn turn) throws TimeoutException, InterruptedException {
         return setup.isCarabiner()
-                ? Cost.ofWork(members, roles(), at(turn.callers(), turn), order, turn)
+                ? Cost.ofWork(members, roles(), List.of(at(turn.callers(), turn)), order, turn)
                         .at(turn.callers())
                 : Cost.ofWork(members, members.get(turn.number() % members.size()), order, turn);
     }

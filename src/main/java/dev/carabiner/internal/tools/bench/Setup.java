@@ -36,6 +36,7 @@ enum Setup {
     PLAIN("plain `SharedData`"),
     REDISSON("Redisson"),
     REDISSON_REPLICA("Redisson with a replica"),
+    REDISSON_PRODUCTION("Redisson with TLS, a replica and fsync"),
     FENCED_LOCK("Hazelcast `FencedLock`"),
     ETCD("etcd"),
     ETCD_ON_DISK("etcd on the same disk"),
@@ -77,7 +78,7 @@ enum Setup {
         return switch (this) {
             case BASELINE, BASELINE_CLIENT -> launcher.ofRelease("49e6137/carabiner.jar");
             case PREVIOUS, PREVIOUS_CLIENT -> launcher.ofRelease("2afcf25b/carabiner.jar");
-            case REDISSON, REDISSON_REPLICA -> launcher.ofPeer("redisson", "redis-server");
+            case REDISSON, REDISSON_REPLICA, REDISSON_PRODUCTION -> launcher.ofPeer("redisson", "redis-server");
             case FENCED_LOCK -> launcher.ofPeer("fenced-lock");
             case ETCD, ETCD_ON_DISK -> launcher.ofPeer("etcd", "etcd");
             case PEKKO -> launcher.ofPeer("pekko");
@@ -113,6 +114,11 @@ enum Setup {
             case FENCED_LOCK, PEKKO -> BenchSettings.ofPeer(3);
             case REDISSON, ETCD, CURATOR -> BenchSettings.ofPeer(1);
             case REDISSON_REPLICA -> List.of(BenchSettings.ofPeer(1).get(0).put("replica", true));
+            case REDISSON_PRODUCTION ->
+                List.of(BenchSettings.ofDurablePeer(disk.call())
+                        .get(0)
+                        .put("replica", true)
+                        .mergeIn(certificate.call().files()));
             case ETCD_ON_DISK -> BenchSettings.ofDurablePeer(disk.call());
         };
     }

@@ -61,8 +61,7 @@ public final class LockCallers {
 
     private static Supplier<Future<?>> inTurn(Locker locker, List<String> names) {
         AtomicInteger turn = new AtomicInteger();
-        return () ->
-                locker.acquire(names.get(turn.getAndIncrement() % names.size())).compose(Locker.Held::release);
+        return () -> locker.cycle(names.get(turn.getAndIncrement() % names.size()));
     }
 
     private Supplier<Future<?>> contend(Locker locker) {

@@ -20,6 +20,21 @@ final class Lockers {
         return name -> locks.acquire(name, WAITING).map(lease -> lease::release);
     }
 
+    static Locker withLock(Locks locks, boolean inBackground) {
+        LockOptions options = inBackground ? WAITING.releasingInBackground() : WAITING;
+        return new Locker() {
+            @Override
+            public Future<Held> acquire(String name) {
+                return of(locks).acquire(name);
+            }
+
+            @Override
+            public Future<?> cycle(String name) {
+                return locks.withLock(name, options, lease -> Future.succeededFuture());
+            }
+        };
+    }
+
     static Locker ofSharedData(Vertx vertx) {
         return name -> vertx.sharedData()
                 .getLockWithTimeout(name, WAIT_TIMEOUT.toMillis())

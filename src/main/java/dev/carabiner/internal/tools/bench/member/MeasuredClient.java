@@ -1,5 +1,6 @@
 package dev.carabiner.internal.tools.bench.member;
 
+import dev.carabiner.Locks;
 import dev.carabiner.client.CarabinerClient;
 import dev.carabiner.client.ClientOptions;
 import dev.carabiner.internal.tools.bench.driver.ClosedLoop;
@@ -14,6 +15,7 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.PemTrustOptions;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Callers outside the cluster, which use the members in the {@code urls} of the order, or else that at its {@code url}. */
 final class MeasuredClient implements Driver {
@@ -21,7 +23,7 @@ final class MeasuredClient implements Driver {
     private final Context context;
 
     // Owned by that context. Connections stay open from round to round.
-    private final Map<String, Future<Locker>> sockets = new HashMap<>();
+    private final Map<String, Future<Locks>> sockets = new HashMap<>();
     private final Map<String, Locker> pools = new HashMap<>();
 
     MeasuredClient(Vertx vertx) {
@@ -31,8 +33,14 @@ final class MeasuredClient implements Driver {
 
     @Override
     public Future<JsonObject> perform(JsonObject order) {
-        return ClosedLoop.on(context, () -> locker(order))
-                .compose(locker -> LockCallers.run(context, order, caller -> locker));
+        // A client with one address stays at its member.
+        Stream<JsonObject> clients = order.getBoolean("spread", false)
+                ? Stream.of(order.getString("urls").split(",", -1))
+                        .map(url -> order.copy().put("urls", url))
+                : Stream.of(order);
+        return ClosedLoop.on(context, () -> Future.all(clients.map(this::locker).toList()))
+                .compose(lockers ->
+                        LockCallers.run(context, order, caller -> lockers.resultAt(caller % lockers.size())));
     }
 
     private Future<Locker> locker(JsonObject order) {
@@ -41,8 +49,11 @@ final class MeasuredClient implements Driver {
             return Future.succeededFuture(pools.computeIfAbsent(url, first -> Lockers.of(HttpLocks.at(vertx, url))));
         }
         return sockets.computeIfAbsent(
-                order.getString("urls", url),
-                urls -> CarabinerClient.connect(vertx, options(urls, order)).map(client -> Lockers.of(client.locks())));
+                        order.getString("urls", url), urls -> CarabinerClient.connect(vertx, options(urls, order))
+                                .map(CarabinerClient::locks))
+                .map(locks -> order.containsKey("background")
+                        ? Lockers.withLock(locks, order.getBoolean("background"))
+                        : Lockers.of(locks));
     }
 
     private static ClientOptions options(String urls, JsonObject order) {

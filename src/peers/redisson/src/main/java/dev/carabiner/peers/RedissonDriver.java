@@ -7,6 +7,8 @@ import dev.carabiner.internal.tools.bench.driver.Orders;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.net.PemTrustOptions;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -18,38 +20,56 @@ import org.redisson.api.RLock;
 import org.redisson.api.RedissonClient;
 import org.redisson.config.Config;
 
-/** Drives the asynchronous lock of Redisson, on a Redis without a disk, and with one replica or none. */
+/** Drives the asynchronous lock of Redisson, with one replica or none. With a directory, Redis also syncs each write and uses TLS. */
 public final class RedissonDriver {
     private RedissonDriver() {}
 
     public static void main(String[] args) throws IOException {
-        Orders.serve(System.out::println, order -> start(Layout.of(order), order.getBoolean("replica", false)));
+        Orders.serve(System.out::println, order -> start(Layout.of(order), order));
     }
 
-    private static Driver start(Layout layout, boolean replica) throws IOException, InterruptedException {
-        int port = layout.port(0, 0);
-        startRedis(port, "--repl-diskless-sync-delay", "0");
+    private static Driver start(Layout layout, JsonObject order) throws Exception {
+        Vertx vertx = Vertx.vertx();
+        boolean tls = layout.directory().isPresent();
+        int which = tls ? 1 : 0;
+        String scheme = tls ? "rediss://" : "redis://";
+        startRedis(layout, 0, order, "--repl-diskless-sync-delay", "0");
         Config config = new Config();
-        if (replica) {
-            startRedis(layout.port(1, 0), "--replicaof", "127.0.0.1", Integer.toString(port));
-            awaitReplica(port);
+        if (tls) {
+            config.setSslTrustManagerFactory(
+                    new PemTrustOptions().addCertPath(order.getString("ca")).getTrustManagerFactory(vertx));
+        }
+        if (order.getBoolean("replica", false)) {
+            startRedis(layout, 1, order, "--replicaof", "127.0.0.1", Integer.toString(layout.port(0, which)));
+            awaitReplica(layout.port(0, 0));
             // In this mode, Redisson sends WAIT after each lock and unlock.
             config.useMasterSlaveServers()
-                    .setMasterAddress("redis://" + layout.address(0, 0))
-                    .addSlaveAddress("redis://" + layout.address(1, 0));
+                    .setMasterAddress(scheme + layout.address(0, which))
+                    .addSlaveAddress(scheme + layout.address(1, which));
         } else {
-            config.useSingleServer().setAddress("redis://" + layout.address(0, 0));
+            config.useSingleServer().setAddress(scheme + layout.address(0, which));
         }
         RedissonClient client = Redisson.create(config);
-        Context context = Vertx.vertx().getOrCreateContext();
-        return order -> LockCallers.run(context, order, caller -> locker(client, context, caller));
+        Context context = vertx.getOrCreateContext();
+        return cycles -> LockCallers.run(context, cycles, caller -> locker(client, context, caller));
     }
 
-    private static void startRedis(int port, String... flags) throws IOException, InterruptedException {
+    private static void startRedis(Layout layout, int server, JsonObject order, String... flags)
+            throws IOException, InterruptedException {
+        int port = layout.port(server, 0);
         List<String> command = new ArrayList<>(
                 List.of("redis-server", "--bind", "127.0.0.1", "--port", Integer.toString(port), "--save", ""));
         command.addAll(List.of(flags));
-        Server.start(command, Map.of());
+        if (layout.directory().isPresent()) {
+            String pem = order.getString("certificate");
+            command.addAll(List.of("--appendonly", "yes", "--appendfsync", "always", "--tls-replication", "yes"));
+            command.addAll(List.of("--tls-port", Integer.toString(layout.port(server, 1)), "--tls-auth-clients", "no"));
+            command.addAll(List.of(
+                    "--tls-cert-file", pem, "--tls-key-file", pem, "--tls-ca-cert-file", order.getString("ca")));
+            Server.startUnder(layout.directory().get(), command, Map.of());
+        } else {
+            Server.start(command, Map.of());
+        }
         Server.awaitListening(port);
     }
 

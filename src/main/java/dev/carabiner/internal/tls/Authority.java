@@ -1,6 +1,5 @@
-package dev.carabiner.internal.cli.init;
+package dev.carabiner.internal.tls;
 
-import static dev.carabiner.internal.cli.init.Layout.require;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.carabiner.config.TlsIdentity;
@@ -25,7 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The CA of one cluster. It signs only members, so members admit all its certificates. */
-final class Authority {
+public final class Authority {
     private static final int DAYS = 3650;
 
     private final PrivateKeyEntry own;
@@ -35,7 +34,7 @@ final class Authority {
     }
 
     /** A certificate and then its key, in one PEM file, so that one rename replaces both. */
-    record Issued(String pem, Instant ends) {
+    public record Issued(String pem, Instant ends) {
         private static Issued of(PrivateKeyEntry entry) throws GeneralSecurityException {
             return new Issued(
                     block("CERTIFICATE", entry.getCertificate().getEncoded())
@@ -49,14 +48,14 @@ final class Authority {
         }
     }
 
-    static Authority create() throws IOException, GeneralSecurityException, InterruptedException {
+    public static Authority create() throws IOException, GeneralSecurityException, InterruptedException {
         // A client may trust several clusters, and looks up their CAs by name.
         String subject = "CN=Carabiner CA " + UUID.randomUUID();
         return new Authority(Keytool.generate(
                 Map.of(), flags(subject, DAYS, "-ext bc:critical=ca:true,pathlen:0 -ext ku:critical=keyCertSign")));
     }
 
-    static Authority of(TlsIdentity stored) throws GeneralSecurityException {
+    public static Authority of(TlsIdentity stored) throws GeneralSecurityException {
         Certificate certificate = CertificateFactory.getInstance("X.509")
                 .generateCertificate(
                         new ByteArrayInputStream(stored.certificatePem().getBytes(US_ASCII)));
@@ -71,13 +70,13 @@ final class Authority {
      *
      * @param names DNS names and IP addresses, the name of the member first
      */
-    Issued issue(List<String> names, int days) throws IOException, GeneralSecurityException, InterruptedException {
+    public Issued issue(List<String> names, int days)
+            throws IOException, GeneralSecurityException, InterruptedException {
         long left = Duration.between(Instant.now(), end(own)).toDays();
-        require(
-                left > 0,
-                ClusterFolder.CA_KEY,
-                "valid until " + end(own),
-                "a CA that lasts another day; the page Security says how to replace it");
+        if (left <= 0) {
+            throw new IllegalArgumentException("CA: valid until " + end(own)
+                    + " (expected: one that lasts another day; the page Security says how to replace it)");
+        }
         String alternatives = names.stream()
                 .distinct()
                 .map(name -> (NetUtil.createByteArrayFromIpAddressString(name) == null ? "dns:" : "ip:") + name)
@@ -93,15 +92,15 @@ final class Authority {
                 .toList();
     }
 
-    Instant ends() {
+    public Instant ends() {
         return end(own);
     }
 
-    String certificatePem() throws GeneralSecurityException {
+    public String certificatePem() throws GeneralSecurityException {
         return block("CERTIFICATE", own.getCertificate().getEncoded());
     }
 
-    String certificateAndKeyPem() throws GeneralSecurityException {
+    public String certificateAndKeyPem() throws GeneralSecurityException {
         return Issued.of(own).pem();
     }
 

@@ -1,4 +1,4 @@
-package dev.carabiner.internal.cli.init;
+package dev.carabiner.internal.tls;
 
 import java.io.IOException;
 import java.io.OutputStream;
