@@ -15,7 +15,7 @@ import dev.carabiner.internal.gateway.server.Exposure;
 import dev.carabiner.internal.gateway.server.GatewaySettings;
 import dev.carabiner.internal.gateway.server.Gateways;
 import dev.carabiner.internal.gateway.server.MemberLibraries;
-import dev.carabiner.internal.holder.LinkedLocks;
+import dev.carabiner.internal.holder.HolderLocks;
 import dev.carabiner.internal.holder.recipes.VertxDeployer;
 import dev.carabiner.internal.member.CloseFutures;
 import dev.carabiner.internal.member.GracefulShutdown;
@@ -59,7 +59,7 @@ public final class Carabiner {
     private final MemberService service;
     private final Gateways gateways;
     private final Optional<String> http;
-    private final LinkedLocks locks;
+    private final HolderLocks locks;
     private final AtomicBoolean closing = new AtomicBoolean();
     private final Promise<Void> closed = Promise.promise();
     private final Future<Stopped> stopped;

@@ -1,6 +1,6 @@
 package dev.carabiner;
 
-import dev.carabiner.internal.holder.LinkedLocks;
+import dev.carabiner.internal.holder.HolderLocks;
 import dev.carabiner.internal.holder.recipes.ShardAlarm;
 import dev.carabiner.internal.holder.recipes.ShardLoop;
 import dev.carabiner.internal.holder.recipes.ShardLoops;
@@ -70,13 +70,13 @@ public final class Keyed {
 
     private final Supplier<KeyedMessaging> messaging;
 
-    private final LinkedLocks locks;
+    private final HolderLocks locks;
     private final Set<ShardLoops> shardGroups = ConcurrentHashMap.newKeySet();
 
     /**
      * @param messaging supplies the messaging of this member; throws until the member has joined
      */
-    Keyed(Supplier<KeyedMessaging> messaging, LinkedLocks locks) {
+    Keyed(Supplier<KeyedMessaging> messaging, HolderLocks locks) {
         this.messaging = messaging;
         this.locks = locks;
     }

@@ -2,7 +2,7 @@ package dev.carabiner;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.carabiner.internal.holder.LinkedLocks;
+import dev.carabiner.internal.holder.HolderLocks;
 import dev.carabiner.internal.holder.ManualHolder;
 import dev.carabiner.internal.holder.lease.JsonLink;
 import io.vertx.core.Future;
@@ -16,7 +16,7 @@ final class KeyedTest {
             () -> {
                 throw new IllegalStateException("asked the member");
             },
-            new LinkedLocks(new ManualHolder(), new JsonLink((op, args) -> Future.failedFuture(op)), "test"));
+            new HolderLocks(new ManualHolder(), new JsonLink((op, args) -> Future.failedFuture(op)), "test"));
 
     @Test
     void shards_withANameThatNoLockCanHave_throwsBeforeAnythingRuns() {

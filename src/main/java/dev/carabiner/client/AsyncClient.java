@@ -11,7 +11,7 @@ import dev.carabiner.LockOptions;
 import dev.carabiner.Locks;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.Registration;
-import dev.carabiner.internal.holder.async.LinkedAsyncLocks;
+import dev.carabiner.internal.holder.async.HolderAsyncLocks;
 import dev.carabiner.internal.holder.async.StageDelivery;
 import dev.carabiner.internal.holder.lease.ServiceErrors;
 import dev.carabiner.internal.vertx.LibraryVersions;
@@ -55,7 +55,7 @@ public final class AsyncClient {
     private final OwnVertx vertx;
     private final CarabinerClient client;
     private final StageDelivery delivery;
-    private final LinkedAsyncLocks locks;
+    private final HolderAsyncLocks locks;
 
     AsyncClient(OwnVertx vertx, CarabinerClient client, StageDelivery delivery) {
         this.vertx = vertx;

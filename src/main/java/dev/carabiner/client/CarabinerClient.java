@@ -9,7 +9,7 @@ import dev.carabiner.OperationFailure;
 import dev.carabiner.Registration;
 import dev.carabiner.TypedEntities;
 import dev.carabiner.internal.holder.DefaultHolder;
-import dev.carabiner.internal.holder.LinkedLocks;
+import dev.carabiner.internal.holder.HolderLocks;
 import dev.carabiner.internal.holder.lease.JsonLink;
 import dev.carabiner.internal.holder.lease.OwnContext;
 import dev.carabiner.internal.protocol.Op;
@@ -68,13 +68,13 @@ import java.util.function.Supplier;
 public final class CarabinerClient {
     private static final System.Logger LOG = System.getLogger(CarabinerClient.class.getName());
 
-    private final SocketLink link;
-    private final LinkedLocks locks;
+    private final ReconnectingSocket link;
+    private final HolderLocks locks;
     private final HealthCheck health;
     private final AtomicBoolean closing = new AtomicBoolean();
     private final Promise<Void> closed = Promise.promise();
 
-    private CarabinerClient(SocketLink link, LinkedLocks locks) {
+    private CarabinerClient(ReconnectingSocket link, HolderLocks locks) {
         this.link = link;
         this.locks = locks;
         this.health = new HealthCheck(link);
@@ -114,7 +114,7 @@ public final class CarabinerClient {
         }
         warnOfClearText(options, credentials);
         Context owner = vertx.getOrCreateContext();
-        SocketLink link = new SocketLink(vertx, options, credentials, new Random());
+        ReconnectingSocket link = new ReconnectingSocket(vertx, options, credentials, new Random());
         JsonLink json = new JsonLink(link::callForLocks, link::bulkBytes, link::welcome, link::outage);
         link.onDisconnect(json::disconnected);
         link.onEvent(json::onEvent);
@@ -122,7 +122,7 @@ public final class CarabinerClient {
         OwnContext context = new OwnContext(vertx, link.context(), owner);
         CarabinerClient client = new CarabinerClient(
                 link,
-                new LinkedLocks(
+                new HolderLocks(
                         context, json, options.holder().isEmpty() ? DefaultHolder.ofClient() : options.holder()));
         // Verticles may work under the locks of a client that belongs to Vert.x until they have
         // stopped.
@@ -177,7 +177,7 @@ public final class CarabinerClient {
         return locks;
     }
 
-    LinkedLocks linkedLocks() {
+    HolderLocks linkedLocks() {
         return locks;
     }
 

@@ -16,12 +16,12 @@ final class HealthCheck {
     private static final ClientHealth TOO_OLD =
             new ClientHealth(Status.UNKNOWN, "the member is of a release without a health check");
 
-    private final SocketLink link;
+    private final ReconnectingSocket link;
 
     // Owned by the context of the link.
     private Future<ClientHealth> running = Future.succeededFuture(TOO_OLD);
 
-    HealthCheck(SocketLink link) {
+    HealthCheck(ReconnectingSocket link) {
         this.link = link;
     }
 

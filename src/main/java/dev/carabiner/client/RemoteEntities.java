@@ -15,11 +15,11 @@ import java.time.Duration;
 
 /** Sends to entities through a gateway, and fails as a member's own request would. */
 final class RemoteEntities<M, R> implements TypedEntities<M, R> {
-    private final SocketLink link;
+    private final ReconnectingSocket link;
     private final String name;
     private final TypedMessages<M, R> messages;
 
-    RemoteEntities(SocketLink link, EntityType<M, R> type) {
+    RemoteEntities(ReconnectingSocket link, EntityType<M, R> type) {
         this.link = link;
         this.name = type.name();
         this.messages = TypedMessages.of(type.messageType(), type.replyType());

@@ -6,7 +6,7 @@
  * {@code holder.lease}, {@code vertx} and {@code protocol}. It knows nothing of how members work.
  *
  * <p>Entry class: {@link CarabinerClient}, which {@link BlockingClient} and {@link AsyncClient} run
- * on a Vert.x of their own. {@link SocketLink} keeps the calls,
+ * on a Vert.x of their own. {@link ReconnectingSocket} keeps the calls,
  * {@link Connection} the current socket, {@link AddressRotation} the order in which the client
  * tries the members, {@link SendWindow} the order and pace of sending, and {@link Watcher} the
  * watched topics. One event-loop context owns all state; it belongs to no verticle.

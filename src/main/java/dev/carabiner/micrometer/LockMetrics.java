@@ -3,8 +3,8 @@ package dev.carabiner.micrometer;
 import dev.carabiner.BlockingLocks;
 import dev.carabiner.Lease;
 import dev.carabiner.Locks;
-import dev.carabiner.internal.holder.blocking.LinkedBlockingLocks;
-import dev.carabiner.internal.holder.lease.LinkedLease;
+import dev.carabiner.internal.holder.blocking.HolderBlockingLocks;
+import dev.carabiner.internal.holder.lease.HolderLease;
 import dev.carabiner.internal.holder.lease.ServiceErrors;
 import dev.carabiner.internal.holder.scope.ScopedLocks;
 import io.micrometer.core.instrument.Counter;
@@ -49,7 +49,7 @@ public final class LockMetrics implements MeterBinder {
 
     /** The same, for a blocking client. */
     public LockMetrics(BlockingLocks locks, String... tags) {
-        if (!(locks instanceof LinkedBlockingLocks linked)) {
+        if (!(locks instanceof HolderBlockingLocks linked)) {
             throw new IllegalArgumentException(
                     "locks: " + locks + " (expected: those of a Carabiner client or member)");
         }
@@ -103,7 +103,7 @@ public final class LockMetrics implements MeterBinder {
             }
         }
 
-        private void onAcquire(Future<List<LinkedLease>> acquire) {
+        private void onAcquire(Future<List<HolderLease>> acquire) {
             Timer.Sample wait = Timer.start(registry);
             waiting.incrementAndGet();
             acquire.onSuccess(leases -> leases.forEach(this::granted)).onComplete(outcome -> {
@@ -123,7 +123,7 @@ public final class LockMetrics implements MeterBinder {
                     .register(registry);
         }
 
-        private void granted(LinkedLease lease) {
+        private void granted(HolderLease lease) {
             Timer.Sample hold = Timer.start(registry);
             held.incrementAndGet();
             lease.ended().onComplete(ended -> {

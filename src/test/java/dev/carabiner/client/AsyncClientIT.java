@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Tests {@link AsyncClient} on real threads. {@code LinkedAsyncLocksTest} has the interleavings. */
+/** Tests {@link AsyncClient} on real threads. {@code HolderAsyncLocksTest} has the interleavings. */
 @ExtendWith({VertxExtension.class, SharedMembers.class})
 @Tag("core")
 final class AsyncClientIT {

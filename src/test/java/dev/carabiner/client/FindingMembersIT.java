@@ -41,7 +41,7 @@ final class FindingMembersIT {
     private static final JsonObject LOCK = JsonObject.of("lock", "a");
 
     private final TestAuthority authority = TestAuthority.named("authority");
-    private final List<SocketLink> links = new ArrayList<>();
+    private final List<ReconnectingSocket> links = new ArrayList<>();
     /** The last bytes of the loopback addresses that the DNS server gives for any name. */
     private volatile List<Integer> records = List.of();
 
@@ -84,9 +84,9 @@ final class FindingMembersIT {
         return ClientOptions.of(url).withSilence(Duration.ofSeconds(30)).connectingFor(Duration.ofSeconds(15));
     }
 
-    private SocketLink opened(ClientOptions options) {
+    private ReconnectingSocket opened(ClientOptions options) {
         // Always draws the smallest number, so the first address is tried first.
-        SocketLink link = new SocketLink(clients, options, (RandomGenerator) () -> 0L);
+        ReconnectingSocket link = new ReconnectingSocket(clients, options, (RandomGenerator) () -> 0L);
         links.add(link);
         TestCluster.await(link.open());
         return link;
@@ -117,7 +117,7 @@ final class FindingMembersIT {
         Platform.assumeLoopbackAddresses();
         FakeMember member = certifiedAs(NAME);
 
-        SocketLink link = opened(secure(member));
+        ReconnectingSocket link = opened(secure(member));
 
         TestCluster.awaitUntil("a socket", () -> !member.sockets().isEmpty());
         ServerWebSocket socket = member.sockets().get(0);
@@ -148,7 +148,7 @@ final class FindingMembersIT {
         FakeMember later = new FakeMember(members, at("127.0.0.3", first.port()));
         later.echo();
         records = List.of(2, 1);
-        SocketLink link = opened(options("ws://pods.test:" + first.port()));
+        ReconnectingSocket link = opened(options("ws://pods.test:" + first.port()));
 
         records = List.of(1, 2, 3);
         first.close(1001);
@@ -168,7 +168,7 @@ final class FindingMembersIT {
     }
 
     /** Sends a client away for good, after it has read the welcome. */
-    private static void retire(FakeMember member, SocketLink link) {
+    private static void retire(FakeMember member, ReconnectingSocket link) {
         assertThat(TestCluster.await(link.call("lock.get", LOCK))).isEqualTo(LOCK);
         member.refuse(503);
         member.close(1001);
@@ -182,7 +182,8 @@ final class FindingMembersIT {
         refusing.refuse(403);
         FakeMember found = welcoming("shop");
         FakeMember given = welcoming("shop", stranger, refusing, found);
-        SocketLink link = opened(options(given.url()).withCredential("hunter2").discoveringMembers());
+        ReconnectingSocket link =
+                opened(options(given.url()).withCredential("hunter2").discoveringMembers());
         List<String> events = new CopyOnWriteArrayList<>();
         link.onEvent((event, data) -> events.add(event));
 

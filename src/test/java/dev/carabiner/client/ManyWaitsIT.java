@@ -83,9 +83,9 @@ final class ManyWaitsIT {
         return document.getJsonArray("holders").getJsonObject(0).getString("holder");
     }
 
-    private static SocketLink opened(Vertx vertx, FakeMember first, FakeMember second) {
+    private static ReconnectingSocket opened(Vertx vertx, FakeMember first, FakeMember second) {
         ClientOptions options = ClientOptions.of(first.url(), second.url()).withSilence(Duration.ofSeconds(30));
-        SocketLink link = new SocketLink(vertx, options, (RandomGenerator) () -> 0L);
+        ReconnectingSocket link = new ReconnectingSocket(vertx, options, (RandomGenerator) () -> 0L);
         TestCluster.await(link.open());
         return link;
     }
@@ -103,7 +103,7 @@ final class ManyWaitsIT {
         FakeMember first = new FakeMember(vertx);
         FakeMember second = new FakeMember(vertx);
         answerPings(first);
-        SocketLink link = opened(vertx, first, second);
+        ReconnectingSocket link = opened(vertx, first, second);
         for (int i = 0; i < WAITS; i++) {
             Future<JsonObject> unused = link.call("lock.acquire", WAIT);
         }

@@ -27,7 +27,7 @@ final class OwnerPreferenceIT {
 
     private FakeMember first;
     private FakeMember owner;
-    private SocketLink link;
+    private ReconnectingSocket link;
 
     @BeforeEach
     void start(Vertx vertx) {
@@ -40,7 +40,7 @@ final class OwnerPreferenceIT {
         ClientOptions options = ClientOptions.of(first.url(), refusing.url(), owner.url())
                 .withSilence(Duration.ofSeconds(30))
                 .connectingFor(Duration.ofSeconds(30));
-        link = new SocketLink(vertx, options, (RandomGenerator) () -> 0L);
+        link = new ReconnectingSocket(vertx, options, (RandomGenerator) () -> 0L);
         TestCluster.await(link.open());
         assertThat(serving()).isEqualTo("a");
     }

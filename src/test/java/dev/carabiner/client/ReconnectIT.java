@@ -27,7 +27,7 @@ final class ReconnectIT {
         FakeMember member = new FakeMember(vertx);
         member.echo();
         member.greet(socket -> FakeMember.say(socket, WELCOME));
-        SocketLink link = new SocketLink(
+        ReconnectingSocket link = new ReconnectingSocket(
                 vertx, ClientOptions.of(member.url()).withSilence(Duration.ofSeconds(30)), (RandomGenerator) () -> 0L);
         TestCluster.await(link.open());
         var unused = TestCluster.await(link.call("lock.get", JsonObject.of()));

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.LockOptions;
-import dev.carabiner.internal.holder.LinkedLocks;
+import dev.carabiner.internal.holder.HolderLocks;
 import dev.carabiner.internal.holder.ManualHolder;
 import dev.carabiner.internal.holder.ScriptedLink;
 import dev.carabiner.internal.protocol.PartitionLocks;
@@ -21,13 +21,13 @@ final class LockMetricsTest {
     private final ManualHolder time = new ManualHolder();
     private final MeterRegistry registry = new SimpleMeterRegistry();
 
-    private record Client(ScriptedLink link, LinkedLocks locks) {}
+    private record Client(ScriptedLink link, HolderLocks locks) {}
 
     /** Returns a client that holds the first of these locks, and waits for the second. */
     @CanIgnoreReturnValue
     private Client client(MeterRegistry in, String tag, String held, String wanted) {
         ScriptedLink link = new ScriptedLink(time);
-        LinkedLocks locks = link.locks("here");
+        HolderLocks locks = link.locks("here");
         new LockMetrics(locks, "client", tag).bindTo(in);
         var lease = locks.acquire(held, WAITING);
         link.grant(link.take("lock.acquire"), 1);

@@ -7,7 +7,7 @@ import dev.carabiner.LockOptions;
 import dev.carabiner.client.CarabinerClient;
 import dev.carabiner.internal.cli.terminal.Terminal;
 import dev.carabiner.internal.cli.terminal.TextTable;
-import dev.carabiner.internal.holder.LinkedLocks;
+import dev.carabiner.internal.holder.HolderLocks;
 import dev.carabiner.internal.protocol.Op;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -30,7 +30,7 @@ final class WantedLocks {
     }
 
     Future<LeaseSet> acquire() {
-        LinkedLocks locks = (LinkedLocks) client.locks();
+        HolderLocks locks = (HolderLocks) client.locks();
         return locks.acquireAllUnless(names, options, unwanted.future()).recover(this::explained);
     }
 

@@ -7,7 +7,7 @@
  * {@code holder.lease}, {@code protocol}, {@code base.trouble} and Vert.x. The terms and invariants
  * below hold for the packages of the holder together.
  *
- * <p>Entry class: {@link LinkedLocks}, which sends its requests over a {@code LockLink}. Each
+ * <p>Entry class: {@link HolderLocks}, which sends its requests over a {@code LockLink}. Each
  * holder runs on one context, which in a member is the coordination context. It responds to callers
  * on their own contexts. Application code never runs on the holder's context, because it may block.
  * The classes that make decisions use Vert.x only through {@code HolderContext}, so that the

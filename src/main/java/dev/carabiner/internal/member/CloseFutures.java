@@ -1,6 +1,6 @@
 package dev.carabiner.internal.member;
 
-import dev.carabiner.internal.holder.LinkedLocks;
+import dev.carabiner.internal.holder.HolderLocks;
 import dev.carabiner.internal.holder.scope.CallerScopes;
 import dev.carabiner.internal.keyed.StepContexts;
 import dev.carabiner.internal.vertx.Contexts;
@@ -16,7 +16,7 @@ public final class CloseFutures {
     private CloseFutures() {}
 
     /** Returns the future to give to the caller of {@code close()}. Call this on its context. */
-    public static Future<Void> forCaller(Vertx vertx, LinkedLocks locks, Future<Void> closed) {
+    public static Future<Void> forCaller(Vertx vertx, HolderLocks locks, Future<Void> closed) {
         Context caller = Contexts.current(vertx);
         if (locks.isCalledByWork()
                 || StepContexts.current(vertx).isPresent()

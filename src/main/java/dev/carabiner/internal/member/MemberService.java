@@ -10,7 +10,7 @@ import dev.carabiner.internal.base.trace.RequestId;
 import dev.carabiner.internal.consensus.host.VertxRegisters;
 import dev.carabiner.internal.entities.EntityObserver;
 import dev.carabiner.internal.hazelcast.ClusterMember;
-import dev.carabiner.internal.holder.LinkedLocks;
+import dev.carabiner.internal.holder.HolderLocks;
 import dev.carabiner.internal.holder.lease.OwnContext;
 import dev.carabiner.internal.keyed.EntityRequests;
 import dev.carabiner.internal.keyed.KeyedMessaging;
@@ -149,7 +149,7 @@ public final class MemberService {
      *
      * @param calls is notified of each call
      */
-    public LinkedLocks locks(CoordinatorLink.Observer calls) {
+    public HolderLocks locks(CoordinatorLink.Observer calls) {
         link = Optional.of(link(settings.bounds(), Optional.of(new CoordinatorLink.Observer() {
             @Override
             public <T> Future<T> observe(RequestId request, String op, Supplier<Future<T>> work) {
@@ -157,7 +157,7 @@ public final class MemberService {
                         .recover(failure -> Future.failedFuture(voters.explain(failure)));
             }
         })));
-        LinkedLocks locks = new LinkedLocks(holderContext(), link.get(), name());
+        HolderLocks locks = new HolderLocks(holderContext(), link.get(), name());
         Contexts.onClose(vertx, closing -> {
             locks.onVertxClosing();
             closing.succeed();

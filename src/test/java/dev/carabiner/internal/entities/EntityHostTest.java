@@ -7,7 +7,7 @@ import dev.carabiner.EntityOptions;
 import dev.carabiner.Lease;
 import dev.carabiner.LockOptions;
 import dev.carabiner.Warnings;
-import dev.carabiner.internal.holder.LinkedLocks;
+import dev.carabiner.internal.holder.HolderLocks;
 import dev.carabiner.internal.holder.ManualHolder;
 import dev.carabiner.internal.holder.lease.JsonLink;
 import dev.carabiner.internal.ports.Ticker;
@@ -48,7 +48,7 @@ final class EntityHostTest implements Ticker, Step.Runner {
         String lock = UUID.randomUUID().toString();
         JsonLink link = new JsonLink(
                 (op, args) -> Future.succeededFuture(JsonObject.of("token", 1, "ttl", 30_000, "waited", 0)));
-        Future<Lease> lease = new LinkedLocks(time, link, "me").acquire(lock, LockOptions.defaults());
+        Future<Lease> lease = new HolderLocks(time, link, "me").acquire(lock, LockOptions.defaults());
         time.passMillis(10);
         Entity entity = message -> Future.succeededFuture();
         EntityHost host = new EntityHost(

@@ -16,7 +16,7 @@ final class BackgroundReleaseTest {
 
     private final ManualHolder time = new ManualHolder();
     private final Promise<JsonObject> confirmation = Promise.promise();
-    private final LinkedLocks locks = new LinkedLocks(
+    private final HolderLocks locks = new HolderLocks(
             time,
             new JsonLink((op, args) -> op.equals("lock.release")
                     ? confirmation.future()

@@ -29,7 +29,7 @@ final class ErrorFiguresTest {
 
     private final ManualHolder time = new ManualHolder();
     private final ScriptedLink link = new ScriptedLink(time);
-    private final LinkedLocks locks = link.locks("tester");
+    private final HolderLocks locks = link.locks("tester");
 
     enum Member {
         WITH_ONLY_THE_TEXT,
@@ -147,7 +147,7 @@ final class ErrorFiguresTest {
     }
 
     private Future<Lease> acquireWithHold(JsonLink json, Duration hold) {
-        Future<Lease> lease = new LinkedLocks(time, json, "tester").acquire("jobs", OPTIONS.heldAtLeast(hold));
+        Future<Lease> lease = new HolderLocks(time, json, "tester").acquire("jobs", OPTIONS.heldAtLeast(hold));
         time.settle();
         return lease;
     }

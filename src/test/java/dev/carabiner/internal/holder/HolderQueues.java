@@ -21,7 +21,7 @@ import java.util.Objects;
 public final class HolderQueues {
     private final ManualHolder time = new ManualHolder();
     private final ScriptedLink link = new ScriptedLink(time);
-    private final LinkedLocks locks = link.locks("test");
+    private final HolderLocks locks = link.locks("test");
     private final Map<LeaseKey, LockRequest> requests = new HashMap<>();
 
     private HolderQueues() {}

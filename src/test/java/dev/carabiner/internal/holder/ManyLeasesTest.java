@@ -39,7 +39,7 @@ final class ManyLeasesTest {
     private final LockTestCluster cluster = LockTestCluster.served("m2");
     private final TestHolder holder = new TestHolder(cluster.time, cluster.time::nanoTime);
     private final List<String> requests = new ArrayList<>();
-    private final LinkedLocks locks = new LinkedLocks(holder, link(), "");
+    private final HolderLocks locks = new HolderLocks(holder, link(), "");
 
     private CoordinatorLink link() {
         CoordinatorLink.Observer counting = new CoordinatorLink.Observer() {

@@ -34,8 +34,8 @@ public final class ScriptedLink {
     }
 
     /** Creates the locks of a holder with this name over this link. */
-    public LinkedLocks locks(String holder) {
-        return new LinkedLocks(time, json, holder);
+    public HolderLocks locks(String holder) {
+        return new HolderLocks(time, json, holder);
     }
 
     private Future<JsonObject> call(String op, JsonObject args) {

@@ -8,8 +8,8 @@ import java.util.List;
 /** Mutants of the rule that a lease lasts as long as its holder's work, and no longer. */
 final class HolderMutants {
     private static final String ACQUISITION = "Acquisition";
-    private static final String LEASE = "LinkedLease";
-    private static final String LOCKS = "LinkedLocks";
+    private static final String LEASE = "HolderLease";
+    private static final String LOCKS = "HolderLocks";
     private static final String SCOPE = "CallerScope";
     private static final String SCOPES = "CallerScopes";
     private static final String SINGLETON = "SingletonVerticle";

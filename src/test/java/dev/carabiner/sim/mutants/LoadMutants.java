@@ -138,12 +138,12 @@ final class LoadMutants {
             Mutant.of(
                     "a slow release reports a loss",
                     "A lease that expires after its use was not lost.",
-                    failing("LinkedLocksTest#release_soSlowThatTheLeaseExpires_isDone"),
-                    edit("LinkedLease", "|| expiredAfterUse(release)", "")),
+                    failing("HolderLocksTest#release_soSlowThatTheLeaseExpires_isDone"),
+                    edit("HolderLease", "|| expiredAfterUse(release)", "")),
             Mutant.of(
                     "a slow release hides a break",
                     "A lease that was broken is reported lost.",
-                    failing("LinkedLocksTest#release_ofALeaseThatEndedTooSoon_isLostHoweverSlow"),
+                    failing("HolderLocksTest#release_ofALeaseThatEndedTooSoon_isLostHoweverSlow"),
                     edit("RetriedRelease", "ErrorDetails.isExpiry(failure)", "true")));
 
     private LoadMutants() {}

@@ -10,7 +10,7 @@ final class MinimumHoldMutants {
     private static final String ENDINGS = "Terminations";
     private static final String BATCH = "Batch";
     private static final String OWNERSHIP = "Ownership";
-    private static final String LEASE = "LinkedLease";
+    private static final String LEASE = "HolderLease";
     private static final String HOLD = "MinimumHold";
 
     static final List<Mutant> ALL = List.of(

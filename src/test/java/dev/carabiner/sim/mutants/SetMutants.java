@@ -8,7 +8,7 @@ import java.util.List;
 final class SetMutants {
     private static final String SET = "SetAcquisition";
     private static final String NAMES = "LockNames";
-    private static final String LEASES = "LinkedLeaseSet";
+    private static final String LEASES = "HolderLeaseSet";
 
     static final List<Mutant> ALL = List.of(
             Mutant.of(

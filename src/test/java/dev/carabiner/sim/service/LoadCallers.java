@@ -2,7 +2,7 @@ package dev.carabiner.sim.service;
 
 import dev.carabiner.Lease;
 import dev.carabiner.LockOptions;
-import dev.carabiner.internal.holder.LinkedLocks;
+import dev.carabiner.internal.holder.HolderLocks;
 import dev.carabiner.internal.holder.lease.LockLink;
 import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.operations.CoordinatorLink;
@@ -37,7 +37,7 @@ final class LoadCallers {
     private final SimScheduler scheduler;
     private final SimContext context;
     private final BiConsumer<String, String> violations;
-    private final List<LinkedLocks> connections = new ArrayList<>();
+    private final List<HolderLocks> connections = new ArrayList<>();
 
     // Owned by the simulation, which has one thread.
     private final List<Lease> held = new ArrayList<>();
@@ -58,7 +58,7 @@ final class LoadCallers {
         for (int i = 0; i < count; i++) {
             CoordinatorLink link = new CoordinatorLink(Principal.ANYBODY, BOUNDS, context::name, Optional.empty());
             link.joined(host.locks(), host.member().membership());
-            connections.add(new LinkedLocks(holder, notingArrivals(link), context.name()));
+            connections.add(new HolderLocks(holder, notingArrivals(link), context.name()));
         }
     }
 
@@ -89,7 +89,7 @@ final class LoadCallers {
     }
 
     private void acquire(String lock, LockOptions options, Consumer<Lease> use) {
-        LinkedLocks locks = connections.get(scheduler.random().nextInt(connections.size()));
+        HolderLocks locks = connections.get(scheduler.random().nextInt(connections.size()));
         long askedNanos = scheduler.nowNanos();
         int number = requests;
         unservedSinceNanos.put(number, askedNanos);

@@ -1,6 +1,6 @@
 package dev.carabiner.sim.service;
 
-import dev.carabiner.internal.holder.LinkedLocks;
+import dev.carabiner.internal.holder.HolderLocks;
 import dev.carabiner.internal.lock.shareddata.MemberLocks;
 import dev.carabiner.internal.lock.shareddata.SharedDataLocks;
 import dev.carabiner.internal.protocol.LockBounds;
@@ -34,7 +34,7 @@ final class SimulationApplication {
     private final SimContext context;
     private final SimulationHolder holder;
     private final HolderLife life;
-    private final LinkedLocks locks;
+    private final HolderLocks locks;
     private final Promise<Void> calm = Promise.promise();
     private final Promise<Void> vertxClosed = Promise.promise();
     private final Promise<Void> timeToClose = Promise.promise();
@@ -65,7 +65,7 @@ final class SimulationApplication {
         this.context = context;
         this.holder = new SimulationHolder(cluster.scheduler(), context);
         this.life = new HolderLife(context, route instanceof SimulationLink.Inside);
-        this.locks = new LinkedLocks(holder, new SimulationLink(cluster, route, this::demandOf), context.name());
+        this.locks = new HolderLocks(holder, new SimulationLink(cluster, route, this::demandOf), context.name());
     }
 
     /** A singleton cannot name its holder, and no other request leaves the name out. */
@@ -225,7 +225,7 @@ final class SimulationApplication {
         return Duration.ofSeconds(2 + random().nextInt(9));
     }
 
-    LinkedLocks locks() {
+    HolderLocks locks() {
         return locks;
     }
 

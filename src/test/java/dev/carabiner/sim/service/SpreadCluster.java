@@ -2,8 +2,8 @@ package dev.carabiner.sim.service;
 
 import dev.carabiner.Lease;
 import dev.carabiner.internal.base.trace.RequestId;
-import dev.carabiner.internal.holder.LinkedLocks;
-import dev.carabiner.internal.holder.lease.LinkedLease;
+import dev.carabiner.internal.holder.HolderLocks;
+import dev.carabiner.internal.holder.lease.HolderLease;
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.LockSettings;
 import dev.carabiner.internal.lock.Shards;
@@ -59,14 +59,14 @@ final class SpreadCluster {
     private Duration busyUntil = Duration.ZERO;
 
     /** A member or a client of it, and the context of its application. */
-    record Host(SimMembers.SimMember member, LockMember service, LinkedLocks locks, SimulationHolder.Loop loop) {
+    record Host(SimMembers.SimMember member, LockMember service, HolderLocks locks, SimulationHolder.Loop loop) {
         SimContext context() {
             return member.context();
         }
 
         /** Whether work under this lease may overlap with that of a successor. A release is no excuse. */
         boolean hasLost(Lease lease) {
-            LinkedLease linked = (LinkedLease) lease;
+            HolderLease linked = (HolderLease) lease;
             return linked.lostHere().isComplete()
                     || (!lease.isHeld() && !linked.ended().isComplete());
         }
@@ -110,7 +110,7 @@ final class SpreadCluster {
         CoordinatorLink link =
                 new CoordinatorLink(Principal.ANYBODY, BOUNDS, member::id, Optional.of(new Counting(member.context())));
         member.joined().onSuccess(joined -> link.joined(service, member.membership()));
-        return new Host(member, service, new LinkedLocks(holder, link, member.name()), holder.loopOutsideVerticles());
+        return new Host(member, service, new HolderLocks(holder, link, member.name()), holder.loopOutsideVerticles());
     }
 
     private final class Counting implements CoordinatorLink.Observer {

@@ -2,7 +2,7 @@ package dev.carabiner.sim.service;
 
 import dev.carabiner.Lease;
 import dev.carabiner.LockOptions;
-import dev.carabiner.internal.holder.LinkedLocks;
+import dev.carabiner.internal.holder.HolderLocks;
 import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.lock.service.LockMember;
 import dev.carabiner.internal.operations.CoordinatorLink;
@@ -34,7 +34,7 @@ final class TimedHost {
 
     private final SimMembers members;
     private final SimScheduler scheduler;
-    private final LinkedLocks locks;
+    private final HolderLocks locks;
     private int lostLeases;
     private int names;
 
@@ -45,7 +45,7 @@ final class TimedHost {
         this.service = service;
         CoordinatorLink link = new CoordinatorLink(Principal.ANYBODY, BOUNDS, member::id, Optional.empty());
         link.joined(service, member.membership());
-        this.locks = new LinkedLocks(new SimulationHolder(scheduler, member.context()), link, member.id());
+        this.locks = new HolderLocks(new SimulationHolder(scheduler, member.context()), link, member.id());
     }
 
     String name() {

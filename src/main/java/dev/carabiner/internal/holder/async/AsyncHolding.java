@@ -3,9 +3,9 @@ package dev.carabiner.internal.holder.async;
 import dev.carabiner.AsyncLease;
 import dev.carabiner.AsyncLeaseSet;
 import dev.carabiner.Lease;
+import dev.carabiner.internal.holder.lease.HolderLease;
 import dev.carabiner.internal.holder.lease.Holding;
-import dev.carabiner.internal.holder.lease.LinkedLease;
-import dev.carabiner.internal.holder.scope.LinkedLeaseSet;
+import dev.carabiner.internal.holder.scope.HolderLeaseSet;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.List;
@@ -14,11 +14,11 @@ import java.util.function.Supplier;
 
 /** A lease or a set of them, for callers that work with stages. */
 abstract sealed class AsyncHolding {
-    final LinkedAsyncLocks locks;
+    final HolderAsyncLocks locks;
     final Duration ttl;
     private final Holding held;
 
-    private AsyncHolding(LinkedAsyncLocks locks, Holding held, Duration ttl) {
+    private AsyncHolding(HolderAsyncLocks locks, Holding held, Duration ttl) {
         this.locks = locks;
         this.held = held;
         this.ttl = ttl;
@@ -48,9 +48,9 @@ abstract sealed class AsyncHolding {
 
     /** One lease. */
     static final class One extends AsyncHolding implements AsyncLease {
-        private final LinkedLease lease;
+        private final HolderLease lease;
 
-        One(LinkedAsyncLocks locks, LinkedLease lease, Duration ttl) {
+        One(HolderAsyncLocks locks, HolderLease lease, Duration ttl) {
             super(locks, lease, ttl);
             this.lease = lease;
         }
@@ -88,9 +88,9 @@ abstract sealed class AsyncHolding {
 
     /** Leases that were acquired together. */
     static final class Several extends AsyncHolding implements AsyncLeaseSet {
-        private final LinkedLeaseSet set;
+        private final HolderLeaseSet set;
 
-        Several(LinkedAsyncLocks locks, LinkedLeaseSet set, Duration ttl) {
+        Several(HolderAsyncLocks locks, HolderLeaseSet set, Duration ttl) {
             super(locks, set, ttl);
             this.set = set;
         }

@@ -3,10 +3,10 @@ package dev.carabiner.internal.holder.async;
 import dev.carabiner.LockException;
 import dev.carabiner.LockOptions;
 import dev.carabiner.internal.holder.lease.AcquireSpan;
-import dev.carabiner.internal.holder.lease.LinkedLease;
+import dev.carabiner.internal.holder.lease.HolderLease;
 import dev.carabiner.internal.holder.lease.ServiceErrors;
 import dev.carabiner.internal.holder.scope.CallerScope.Use;
-import dev.carabiner.internal.holder.scope.LinkedLeaseSet;
+import dev.carabiner.internal.holder.scope.HolderLeaseSet;
 import dev.carabiner.internal.holder.scope.SetAcquisition;
 import dev.carabiner.internal.ports.Timers;
 import io.vertx.core.Future;
@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * one claims the request, and the others do nothing to its leases.
  */
 final class AsyncRequest<T> {
-    private final LinkedAsyncLocks locks;
+    private final HolderAsyncLocks locks;
     private final LockOptions options;
     private final Taker<T> taker;
     private final CompletableFuture<T> stage = new CompletableFuture<>();
@@ -35,10 +35,10 @@ final class AsyncRequest<T> {
     /** Gives the leases to the caller, on its executor. */
     interface Taker<T> {
         /** Returns false if the caller has ended the stage first, and so has not seen the leases. */
-        boolean take(LinkedLeaseSet leases, CompletableFuture<T> stage);
+        boolean take(HolderLeaseSet leases, CompletableFuture<T> stage);
     }
 
-    AsyncRequest(LinkedAsyncLocks locks, LockOptions options, Taker<T> taker) {
+    AsyncRequest(HolderAsyncLocks locks, LockOptions options, Taker<T> taker) {
         this.locks = locks;
         this.options = options;
         this.taker = taker;
@@ -47,11 +47,11 @@ final class AsyncRequest<T> {
     /** Begins the acquire, and returns the stage of the caller. */
     CompletableFuture<T> begin(List<String> names) {
         AcquireSpan span = AcquireSpan.begin(locks.context(), names);
-        CompletableFuture<LinkedLeaseSet> granted = locks.steps().begin(() -> {
+        CompletableFuture<HolderLeaseSet> granted = locks.steps().begin(() -> {
             // The holder cannot tell when the caller works, so it works until the release.
             SetAcquisition begun = locks.scoped().beginAll(names, options, Use.WORK, Optional.empty());
             acquisition = Optional.of(begun);
-            span.endWith(begun.outcome(), LinkedLeaseSet::linked);
+            span.endWith(begun.outcome(), HolderLeaseSet::linked);
             return begun.outcome().onSuccess(this::limitTheDelay);
         });
         var unusedOutcome = granted.whenComplete((leases, failure) -> {
@@ -67,7 +67,7 @@ final class AsyncRequest<T> {
     }
 
     /** An executor may hang, or drop tasks. Then it blocks the lock no longer than a dead process. */
-    private void limitTheDelay(LinkedLeaseSet leases) {
+    private void limitTheDelay(HolderLeaseSet leases) {
         Timers.Timer limit = locks.context().after(options.ttl(), () -> {
             if (claim()) {
                 giveBack();
@@ -75,10 +75,10 @@ final class AsyncRequest<T> {
                         + " time to live, " + options.ttl().toMillis() + " ms"));
             }
         });
-        Future.join(leases.linked().stream().map(LinkedLease::ended).toList()).onComplete(ended -> limit.cancel());
+        Future.join(leases.linked().stream().map(HolderLease::ended).toList()).onComplete(ended -> limit.cancel());
     }
 
-    private void take(LinkedLeaseSet leases) {
+    private void take(HolderLeaseSet leases) {
         if (!claim()) {
             return;
         }

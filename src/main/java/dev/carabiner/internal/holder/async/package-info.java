@@ -5,7 +5,7 @@
  * <p>May use {@code dev.carabiner}, {@code holder.blocking}, {@code holder.scope},
  * {@code holder.lease}, {@code ports} and Vert.x.
  *
- * <p>Entry class: {@link LinkedAsyncLocks}.
+ * <p>Entry class: {@link HolderAsyncLocks}.
  *
  * <p>Invariants:
  *

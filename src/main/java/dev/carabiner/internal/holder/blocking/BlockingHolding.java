@@ -7,11 +7,11 @@ import dev.carabiner.ErrorCode;
 import dev.carabiner.Lease;
 import dev.carabiner.LockException;
 import dev.carabiner.LockOptions;
+import dev.carabiner.internal.holder.lease.HolderLease;
 import dev.carabiner.internal.holder.lease.Holding;
-import dev.carabiner.internal.holder.lease.LinkedLease;
 import dev.carabiner.internal.holder.lease.ServiceErrors;
+import dev.carabiner.internal.holder.scope.HolderLeaseSet;
 import dev.carabiner.internal.holder.scope.LeasedWork;
-import dev.carabiner.internal.holder.scope.LinkedLeaseSet;
 import dev.carabiner.internal.vertx.Relocation;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -39,7 +39,7 @@ abstract sealed class BlockingHolding {
             BlockedThreads threads,
             LeasedWork work,
             LossListeners listeners,
-            ThreadLocal<Set<LinkedLease>> threadLeases) {}
+            ThreadLocal<Set<HolderLease>> threadLeases) {}
 
     private BlockingHolding(Shared shared, Holding held) {
         this.shared = shared;
@@ -91,12 +91,12 @@ abstract sealed class BlockingHolding {
         }
     }
 
-    abstract List<LinkedLease> linked();
+    abstract List<HolderLease> linked();
 
     /** Marks this thread as working under the leases, until it runs the returned task. */
     Runnable enter() {
         Runnable leave = shared.work().enter();
-        Set<LinkedLease> own = shared.threadLeases().get();
+        Set<HolderLease> own = shared.threadLeases().get();
         own.addAll(linked());
         return () -> {
             linked().forEach(own::remove);
@@ -134,15 +134,15 @@ abstract sealed class BlockingHolding {
 
     /** One lease. */
     static final class One extends BlockingHolding implements BlockingLease {
-        private final LinkedLease lease;
+        private final HolderLease lease;
 
-        One(Shared shared, LinkedLease lease) {
+        One(Shared shared, HolderLease lease) {
             super(shared, lease);
             this.lease = lease;
         }
 
         @Override
-        List<LinkedLease> linked() {
+        List<HolderLease> linked() {
             return List.of(lease);
         }
 
@@ -206,15 +206,15 @@ abstract sealed class BlockingHolding {
 
     /** Leases that were acquired together. */
     static final class Several extends BlockingHolding implements BlockingLeaseSet {
-        private final LinkedLeaseSet set;
+        private final HolderLeaseSet set;
 
-        Several(Shared shared, LinkedLeaseSet set) {
+        Several(Shared shared, HolderLeaseSet set) {
             super(shared, set);
             this.set = set;
         }
 
         @Override
-        List<LinkedLease> linked() {
+        List<HolderLease> linked() {
             return set.linked();
         }
 

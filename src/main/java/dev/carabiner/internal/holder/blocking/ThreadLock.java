@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * their state is in {@link ThreadHolds}.
  */
 final class ThreadLock implements LeasedLock {
-    private final LinkedBlockingLocks locks;
+    private final HolderBlockingLocks locks;
     private final ThreadHolds holds;
     private final String name;
     private final LockOptions options;
@@ -41,7 +41,7 @@ final class ThreadLock implements LeasedLock {
         }
     }
 
-    ThreadLock(LinkedBlockingLocks locks, ThreadHolds holds, String name, LockOptions options) {
+    ThreadLock(HolderBlockingLocks locks, ThreadHolds holds, String name, LockOptions options) {
         this.locks = locks;
         this.holds = holds;
         this.name = name;
@@ -77,7 +77,7 @@ final class ThreadLock implements LeasedLock {
             }
             return true;
         } catch (LockException refused) {
-            LinkedBlockingLocks.rethrowUnlessHeld(refused);
+            HolderBlockingLocks.rethrowUnlessHeld(refused);
             return false;
         }
     }
@@ -88,7 +88,7 @@ final class ThreadLock implements LeasedLock {
             lockInterruptibly(options.waitingFor(Duration.ofNanos(Math.max(0, unit.toNanos(time)))));
             return true;
         } catch (LockException refused) {
-            LinkedBlockingLocks.rethrowUnlessHeld(refused);
+            HolderBlockingLocks.rethrowUnlessHeld(refused);
             return false;
         }
     }

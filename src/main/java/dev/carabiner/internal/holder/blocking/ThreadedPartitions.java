@@ -3,7 +3,7 @@ package dev.carabiner.internal.holder.blocking;
 import dev.carabiner.BlockingPartitionHandler;
 import dev.carabiner.Lease;
 import dev.carabiner.internal.base.trouble.HandlerCalls;
-import dev.carabiner.internal.holder.lease.LinkedLease;
+import dev.carabiner.internal.holder.lease.HolderLease;
 import dev.carabiner.internal.holder.lease.ServiceErrors;
 import dev.carabiner.internal.holder.scope.ThreadedHandler;
 import io.vertx.core.Future;
@@ -36,7 +36,7 @@ final class ThreadedPartitions implements ThreadedHandler {
             if (!lease.isHeld()) {
                 throw ServiceErrors.lost(lease + " is not held any more");
             }
-            handler.start(partition, new BlockingHolding.One(shared, (LinkedLease) lease));
+            handler.start(partition, new BlockingHolding.One(shared, (HolderLease) lease));
         });
     }
 

@@ -4,7 +4,7 @@
  * <p>May use {@code dev.carabiner}, {@code holder.scope}, {@code holder.lease},
  * {@code base.trouble}, {@code vertx} and Vert.x.
  *
- * <p>Entry class: {@link LinkedBlockingLocks}.
+ * <p>Entry class: {@link HolderBlockingLocks}.
  */
 @NullMarked
 @CheckReturnValue

@@ -21,10 +21,10 @@ public record AcquireSpan(Optional<Span> span) {
                 context.span(Op.LOCK_ACQUIRE.label(), () -> Map.of("carabiner.lock", String.join(", ", locks))));
     }
 
-    public <T> void endWith(Future<T> outcome, Function<T, List<LinkedLease>> leases) {
+    public <T> void endWith(Future<T> outcome, Function<T, List<HolderLease>> leases) {
         if (span.isPresent()) {
             outcome.onComplete(
-                    result -> granted(leases.apply(result).stream().mapToLong(LinkedLease::token)), this::refused);
+                    result -> granted(leases.apply(result).stream().mapToLong(HolderLease::token)), this::refused);
         }
     }
 

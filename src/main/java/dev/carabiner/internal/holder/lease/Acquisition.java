@@ -49,7 +49,7 @@ public final class Acquisition implements LockRequest {
     private final Promise<Lease> caller;
 
     // Owned by the holder's context.
-    private final Promise<LinkedLease> outcome = Promise.promise();
+    private final Promise<HolderLease> outcome = Promise.promise();
     private final Promise<Void> settled = Promise.promise();
     private Map<String, Acquisition> byLeaseId;
     private LeaseRequest request;
@@ -110,7 +110,7 @@ public final class Acquisition implements LockRequest {
     /** As {@link #cancel}, on the holder's context, like all methods below. */
     Future<Void> cancelHere() {
         giveUp(ServiceErrors.timeout("the request was cancelled"));
-        LinkedLease lease = outcome.future().result();
+        HolderLease lease = outcome.future().result();
         if (lease == null) {
             return settled.future();
         }
@@ -120,7 +120,7 @@ public final class Acquisition implements LockRequest {
     }
 
     /** The lease, or a {@link LockException}; then nothing is held. */
-    public Future<LinkedLease> outcome() {
+    public Future<HolderLease> outcome() {
         return outcome.future();
     }
 
@@ -135,7 +135,7 @@ public final class Acquisition implements LockRequest {
      * @param pending holds this acquire under its current lease id, until it is over
      * @param registrar gets the lease before the caller does
      */
-    public void begin(Map<String, Acquisition> pending, Consumer<LinkedLease> registrar) {
+    public void begin(Map<String, Acquisition> pending, Consumer<HolderLease> registrar) {
         byLeaseId = pending;
         flow.start(() -> {
             if (!over) {
@@ -144,7 +144,7 @@ public final class Acquisition implements LockRequest {
         });
     }
 
-    private void sendFirst(Consumer<LinkedLease> registrar) {
+    private void sendFirst(Consumer<HolderLease> registrar) {
         outcome.future().onSuccess(registrar::accept).onSuccess(this::give);
         try {
             drawLeaseId();
@@ -193,7 +193,7 @@ public final class Acquisition implements LockRequest {
         byLeaseId.remove(request.key().leaseId().value());
     }
 
-    private void give(LinkedLease lease) {
+    private void give(HolderLease lease) {
         lease.begin();
         lease.holdAtLeast(options.atLeast());
         lease.holdAtMost(options.atMost());
@@ -232,7 +232,7 @@ public final class Acquisition implements LockRequest {
 
     private void granted(LeaseKey granted, long sentNanos, Grant response) {
         FencingToken token = response.token();
-        LinkedLease delivered = outcome.future().result();
+        HolderLease delivered = outcome.future().result();
         if (granted.equals(request.key()) && delivered != null && delivered.token() == token.value()) {
             return; // The grant of a retry counts as a renewal; the caller has the lease.
         }
@@ -246,7 +246,7 @@ public final class Acquisition implements LockRequest {
         cancelTimer();
         lastAttempt++; // From now on, ignore failures of earlier requests.
         long from = LeaseClock.grantedNanos(sentNanos, response.waitedMillis(), context.nanoTime());
-        LinkedLease.Terms terms = new LinkedLease.Terms(token, from, response.ttlMillis());
+        HolderLease.Terms terms = new HolderLease.Terms(token, from, response.ttlMillis());
         long ttlNanos = Duration.ofMillis(terms.ttlMillis()).toNanos();
         if (leftNanos(terms) >= ttlNanos / 2) {
             deliver(terms);
@@ -257,14 +257,14 @@ public final class Acquisition implements LockRequest {
         }
     }
 
-    private long leftNanos(LinkedLease.Terms terms) {
+    private long leftNanos(HolderLease.Terms terms) {
         return terms.untilNanos() - context.nanoTime();
     }
 
-    private void deliver(LinkedLease.Terms terms) {
+    private void deliver(HolderLease.Terms terms) {
         over = true;
         Optional<RenewalSchedule> renewals = options.renewing() ? Optional.of(flow.renewals()) : Optional.empty();
-        outcome.complete(new LinkedLease(context, link, request.key(), terms, renewals));
+        outcome.complete(new HolderLease(context, link, request.key(), terms, renewals));
         settled.complete();
     }
 
@@ -281,7 +281,7 @@ public final class Acquisition implements LockRequest {
                         return;
                     }
                     if (response.succeeded()) {
-                        LinkedLease.Terms terms = new LinkedLease.Terms(token, sentNanos, response.result());
+                        HolderLease.Terms terms = new HolderLease.Terms(token, sentNanos, response.result());
                         if (leftNanos(terms) > 0) {
                             deliver(terms);
                         } else {

@@ -24,13 +24,12 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
-/** The link of a client: it turns requests into the public protocol, for {@code SocketLink}. */
+/** The link of a client: it turns requests into the public protocol, for {@code ReconnectingSocket}. */
 public final class JsonLink implements LockLink {
-    private final BiFunction<String, JsonObject, Future<JsonObject>> calls;
+    private final Calls calls;
     private final IntSupplier bulkBytes;
     private final Supplier<JsonObject> welcome;
     private final Supplier<Optional<Outage>> outage;
@@ -40,17 +39,19 @@ public final class JsonLink implements LockLink {
     private boolean reconnecting;
     private volatile Listener listener = (leaseId, token, how, reason) -> {};
 
-    /** @param calls sends an operation with its arguments to a member */
-    public JsonLink(BiFunction<String, JsonObject, Future<JsonObject>> calls) {
+    /** Sends an operation with its arguments to a member. In a client, {@code ReconnectingSocket} does. */
+    @FunctionalInterface
+    public interface Calls {
+        Future<JsonObject> call(String op, JsonObject args);
+    }
+
+    public JsonLink(Calls calls) {
         this(calls, () -> 0, JsonObject::new, Optional::empty);
     }
 
     /** The suppliers describe the current connection. {@code welcome} is empty until it arrives. */
     public JsonLink(
-            BiFunction<String, JsonObject, Future<JsonObject>> calls,
-            IntSupplier bulkBytes,
-            Supplier<JsonObject> welcome,
-            Supplier<Optional<Outage>> outage) {
+            Calls calls, IntSupplier bulkBytes, Supplier<JsonObject> welcome, Supplier<Optional<Outage>> outage) {
         this.calls = calls;
         this.welcome = welcome;
         this.outage = outage;
@@ -225,7 +226,7 @@ public final class JsonLink implements LockLink {
     }
 
     private Future<JsonObject> call(Op op, JsonObject args) {
-        return calls.apply(op.label(), args);
+        return calls.call(op.label(), args);
     }
 
     private static JsonObject lease(LeaseKey key) {

@@ -12,7 +12,7 @@ import io.vertx.core.Promise;
  *
  * @param terms the last grant or renewal of the lease
  */
-record MinimumHold(HolderContext context, LockLink link, LeaseKey key, LinkedLease.Terms terms, long untilNanos) {
+record MinimumHold(HolderContext context, LockLink link, LeaseKey key, HolderLease.Terms terms, long untilNanos) {
     /** Sends one request, for the time that is left now. */
     Future<Void> release() {
         long leftMillis = leftMillis();

@@ -5,7 +5,7 @@
  * {@code vertx}, {@code ports} and Vert.x.
  *
  * <p>Entry classes: an {@link Acquisition} sends over a {@link LockLink}, and ends with a
- * {@link LinkedLease}. {@link HolderFlow} and {@link RetriedRelease} also serve the locks of
+ * {@link HolderLease}. {@link HolderFlow} and {@link RetriedRelease} also serve the locks of
  * {@code getLock}.
  *
  * <p>Invariants:

@@ -5,7 +5,7 @@ import dev.carabiner.LockException;
 import dev.carabiner.Participant;
 import dev.carabiner.internal.base.timing.Backoff;
 import dev.carabiner.internal.holder.lease.HolderContext;
-import dev.carabiner.internal.holder.lease.LinkedLease;
+import dev.carabiner.internal.holder.lease.HolderLease;
 import dev.carabiner.internal.holder.lease.ServiceErrors;
 import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.protocol.ErrorDetails;
@@ -57,7 +57,7 @@ final class Participation {
     /** Those of the group that count for the quota. */
     private List<Participant> counted = List.of();
 
-    private Optional<LinkedLease> place = Optional.empty();
+    private Optional<HolderLease> place = Optional.empty();
     /** Whether no partition of another count was held after the place was granted. */
     private boolean admitted;
 
@@ -70,9 +70,9 @@ final class Participation {
 
     /** The calls of a participant to the service. The futures complete on any thread. */
     interface Ports {
-        Future<LinkedLease> takePlace();
+        Future<HolderLease> takePlace();
 
-        Future<LinkedLease> take(int partition);
+        Future<HolderLease> take(int partition);
 
         Future<List<String>> heldNames();
 
@@ -201,7 +201,7 @@ final class Participation {
                 });
     }
 
-    private boolean isAt(LinkedLease own) {
+    private boolean isAt(HolderLease own) {
         return place.equals(Optional.of(own));
     }
 
@@ -211,7 +211,7 @@ final class Participation {
         runs.retainAtMost(0);
     }
 
-    private Future<Duration> checkPartitions(LinkedLease own) {
+    private Future<Duration> checkPartitions(HolderLease own) {
         if (rank().isEmpty()) {
             ports.readGroup();
         }
@@ -263,9 +263,9 @@ final class Participation {
                 .toList();
     }
 
-    private Future<Duration> take(List<Integer> chosen, LinkedLease own) {
-        Map<Integer, LinkedLease> taken = new LinkedHashMap<>();
-        List<Future<LinkedLease>> tries = chosen.stream()
+    private Future<Duration> take(List<Integer> chosen, HolderLease own) {
+        Map<Integer, HolderLease> taken = new LinkedHashMap<>();
+        List<Future<HolderLease>> tries = chosen.stream()
                 .map(partition -> onHolderContext(ports.take(partition))
                         .onSuccess(lease -> taken.put(partition, lease))
                         .onFailure(this::refused))
@@ -292,7 +292,7 @@ final class Participation {
         }
     }
 
-    private void run(int partition, LinkedLease lease) {
+    private void run(int partition, HolderLease lease) {
         lease.lostHere().onComplete(lost -> wake());
         runs.run(partition, lease, outcome -> ended(partition, outcome)).onSuccess(settled -> {
             if (end.isPresent() || runs.retained() < share.limit()) {

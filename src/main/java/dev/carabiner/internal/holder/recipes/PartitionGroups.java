@@ -8,7 +8,7 @@ import dev.carabiner.Partitions;
 import dev.carabiner.Registration;
 import dev.carabiner.internal.base.trouble.HandlerCalls;
 import dev.carabiner.internal.holder.lease.HolderContext;
-import dev.carabiner.internal.holder.lease.LinkedLease;
+import dev.carabiner.internal.holder.lease.HolderLease;
 import dev.carabiner.internal.holder.lease.LockLink;
 import dev.carabiner.internal.holder.lease.ServiceErrors;
 import dev.carabiner.internal.holder.scope.CallerScope;
@@ -134,7 +134,7 @@ public final class PartitionGroups {
         }
 
         @Override
-        public Future<LinkedLease> takePlace() {
+        public Future<HolderLease> takePlace() {
             return locks.request(
                             names.group(),
                             options.permits(1, PartitionLocks.LIMIT_BASE + names.count()),
@@ -144,7 +144,7 @@ public final class PartitionGroups {
         }
 
         @Override
-        public Future<LinkedLease> take(int partition) {
+        public Future<HolderLease> take(int partition) {
             return locks.request(names.partition(partition), options, CallerScope.Use.WORK, caller)
                     .outcome();
         }

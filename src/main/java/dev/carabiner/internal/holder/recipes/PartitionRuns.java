@@ -5,7 +5,7 @@ import dev.carabiner.PartitionHandler;
 import dev.carabiner.internal.base.timing.UserCode;
 import dev.carabiner.internal.base.trouble.HandlerCalls;
 import dev.carabiner.internal.holder.lease.HolderContext;
-import dev.carabiner.internal.holder.lease.LinkedLease;
+import dev.carabiner.internal.holder.lease.HolderLease;
 import dev.carabiner.internal.holder.lease.ServiceErrors;
 import dev.carabiner.internal.holder.scope.ThreadedHandler;
 import io.vertx.core.Future;
@@ -33,7 +33,7 @@ final class PartitionRuns {
     /** The partitions that this participant intends to continue running, oldest first. */
     private final Map<Integer, LeasedRun> retained = new LinkedHashMap<>();
 
-    private record Run(LeasedRun work, LinkedLease lease) {}
+    private record Run(LeasedRun work, HolderLease lease) {}
 
     /** Must be called on the context on which the handler is to run. */
     PartitionRuns(HolderContext context, HandlerCalls calls, PartitionHandler handler) {
@@ -87,7 +87,7 @@ final class PartitionRuns {
      *
      * @param ended gets the outcome before the lease is released
      */
-    Future<LeasedRun.Outcome> run(int partition, LinkedLease lease, Consumer<LeasedRun.Outcome> ended) {
+    Future<LeasedRun.Outcome> run(int partition, HolderLease lease, Consumer<LeasedRun.Outcome> ended) {
         LeasedRun work = new LeasedRun(ports, partition, lease, () -> retained.containsKey(partition));
         runs.put(partition, new Run(work, lease));
         retained.put(partition, work);

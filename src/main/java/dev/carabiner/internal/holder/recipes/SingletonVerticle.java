@@ -11,7 +11,7 @@ import dev.carabiner.internal.base.trouble.TroubleLog;
 import dev.carabiner.internal.holder.lease.Acquisition;
 import dev.carabiner.internal.holder.lease.HolderContext;
 import dev.carabiner.internal.holder.lease.HolderContext.CallingVerticle;
-import dev.carabiner.internal.holder.lease.LinkedLease;
+import dev.carabiner.internal.holder.lease.HolderLease;
 import dev.carabiner.internal.holder.lease.ServiceErrors;
 import dev.carabiner.internal.holder.scope.CallerScope;
 import dev.carabiner.internal.holder.scope.CallerScopes;
@@ -141,7 +141,7 @@ public final class SingletonVerticle implements SingletonDeployment {
                 .within(CallerScopes.WORK_TIMEOUT, "stop", closed())
                 .recover(late -> {
                     Optional<Term> stuck = term.filter(now -> now.starting);
-                    stuck.ifPresent(now -> ((LinkedLease) now.leadership.lease()).abandon());
+                    stuck.ifPresent(now -> ((HolderLease) now.leadership.lease()).abandon());
                     return stuck.isPresent() ? Future.succeededFuture() : closed();
                 });
     }
@@ -153,7 +153,7 @@ public final class SingletonVerticle implements SingletonDeployment {
             return;
         }
         LockOptions lock = LockOptions.defaults().withTtl(options.ttl()).waitingForEver();
-        Acquisition campaign = locks.request(LinkedElection.lockOf(name), lock, CallerScope.Use.WORK, Optional.empty());
+        Acquisition campaign = locks.request(HolderElection.lockOf(name), lock, CallerScope.Use.WORK, Optional.empty());
         pendingCampaign = Optional.of(campaign);
         campaign.granted().onComplete(elected -> {
             pendingCampaign = Optional.empty();

@@ -5,7 +5,7 @@
  * {@code base.timing}, {@code base.trouble}, {@code protocol}, {@code vertx}, {@code ports} and
  * Vert.x.
  *
- * <p>Entry classes: {@link LinkedElection}, {@link SingletonVerticle}, {@link PartitionGroups}, and
+ * <p>Entry classes: {@link HolderElection}, {@link SingletonVerticle}, {@link PartitionGroups}, and
  * {@link ShardLoops}, which runs a member's work shards, each under a lease.
  */
 @NullMarked

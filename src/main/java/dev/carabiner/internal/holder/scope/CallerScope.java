@@ -2,7 +2,7 @@ package dev.carabiner.internal.holder.scope;
 
 import dev.carabiner.LockException;
 import dev.carabiner.internal.holder.lease.Acquisition;
-import dev.carabiner.internal.holder.lease.LinkedLease;
+import dev.carabiner.internal.holder.lease.HolderLease;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -20,7 +20,7 @@ public final class CallerScope {
     /** The pending acquires. The value is true if the verticle was stopping at the request. */
     private final Map<Acquisition, Boolean> pendingAcquires = new LinkedHashMap<>();
 
-    private final Map<LinkedLease, Use> leases = new LinkedHashMap<>();
+    private final Map<HolderLease, Use> leases = new LinkedHashMap<>();
     private final Set<Runnable> closeTasks = new LinkedHashSet<>();
     private Optional<LockException> refusal = Optional.empty();
 
@@ -44,7 +44,7 @@ public final class CallerScope {
         acquisition.settled().onComplete(settled -> pendingAcquires.remove(acquisition));
     }
 
-    public void add(LinkedLease lease, Use use) {
+    public void add(HolderLease lease, Use use) {
         leases.put(lease, use);
         lease.settled().onComplete(settled -> leases.remove(lease));
     }
@@ -65,11 +65,11 @@ public final class CallerScope {
 
     /** Completes when the work that runs now has ended, or has lost its leases. */
     public Future<Void> workEnded() {
-        return Future.join(held(Use.WORK).stream().map(LinkedLease::ended).toList())
+        return Future.join(held(Use.WORK).stream().map(HolderLease::ended).toList())
                 .mapEmpty();
     }
 
-    List<LinkedLease> held(Use use) {
+    List<HolderLease> held(Use use) {
         return leases.keySet().stream()
                 .filter(lease -> leases.get(lease) == use && !lease.ended().isComplete())
                 .toList();

@@ -5,7 +5,7 @@ import dev.carabiner.PartitionHandler;
 import dev.carabiner.Partitions;
 import dev.carabiner.internal.holder.lease.Acquisition;
 import dev.carabiner.internal.holder.lease.HolderContext.CallingVerticle;
-import dev.carabiner.internal.holder.lease.LinkedLease;
+import dev.carabiner.internal.holder.lease.HolderLease;
 import dev.carabiner.internal.holder.scope.CallerScope.Use;
 import io.vertx.core.Future;
 import java.util.List;
@@ -24,7 +24,7 @@ public interface ScopedLocks {
     Partitions partitions(String name, int count, LockOptions options, PartitionHandler handler);
 
     /** Passes the future of each new acquire of the application to the observer, on the holder's context. */
-    void observe(Consumer<Future<List<LinkedLease>>> observer);
+    void observe(Consumer<Future<List<HolderLease>>> observer);
 
     /** Whether these locks are about to close. Used on the holder's context. */
     boolean isEnding();

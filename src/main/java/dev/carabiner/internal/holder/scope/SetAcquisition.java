@@ -7,8 +7,8 @@ import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.base.timing.Deadlines;
 import dev.carabiner.internal.holder.lease.Acquisition;
 import dev.carabiner.internal.holder.lease.HolderContext;
+import dev.carabiner.internal.holder.lease.HolderLease;
 import dev.carabiner.internal.holder.lease.LeaseClock;
-import dev.carabiner.internal.holder.lease.LinkedLease;
 import dev.carabiner.internal.holder.lease.ServiceErrors;
 import dev.carabiner.internal.protocol.LockNames;
 import io.vertx.core.Future;
@@ -33,10 +33,10 @@ public final class SetAcquisition {
     private final LockOptions options;
     private final BiFunction<String, LockOptions, Acquisition> begin;
     private final long deadlineNanos;
-    private final Promise<LinkedLeaseSet> outcome = Promise.promise();
+    private final Promise<HolderLeaseSet> outcome = Promise.promise();
 
     // Owned by the holder's context.
-    private final List<LinkedLease> acquired = new ArrayList<>();
+    private final List<HolderLease> acquired = new ArrayList<>();
     private List<String> names = List.of();
     private Optional<Acquisition> current = Optional.empty();
     private boolean finished;
@@ -55,7 +55,7 @@ public final class SetAcquisition {
     }
 
     /** The leases, or a {@link LockException} after the release of those acquired so far. */
-    public Future<LinkedLeaseSet> outcome() {
+    public Future<HolderLeaseSet> outcome() {
         return outcome.future();
     }
 
@@ -109,7 +109,7 @@ public final class SetAcquisition {
                 return;
             }
             if (result.succeeded()) {
-                LinkedLease lease = result.result();
+                HolderLease lease = result.result();
                 acquired.add(lease);
                 lease.ended().onComplete(ended -> onLost(lease));
                 if (!finished) {
@@ -122,7 +122,7 @@ public final class SetAcquisition {
     }
 
     /** Returns the held leases of the options, then {@code more}, up to the limit for a request. */
-    public static List<LockOptions.Held> holding(LockOptions options, Collection<LinkedLease> more) {
+    public static List<LockOptions.Held> holding(LockOptions options, Collection<HolderLease> more) {
         return more.isEmpty()
                 ? options.holding()
                 : Stream.concat(
@@ -145,16 +145,16 @@ public final class SetAcquisition {
         }
     }
 
-    private void onLost(LinkedLease lease) {
+    private void onLost(HolderLease lease) {
         refuse(ServiceErrors.lost("the lease of " + lease.lock() + " ended before all locks were granted"));
     }
 
     private void deliver() {
         finished = true;
         if (!options.renewing()) {
-            acquired.forEach(LinkedLease::stopRenewing);
+            acquired.forEach(HolderLease::stopRenewing);
         }
-        LinkedLeaseSet set = new LinkedLeaseSet(context, acquired);
+        HolderLeaseSet set = new HolderLeaseSet(context, acquired);
         set.holdAtLeast(options.atLeast());
         acquired.forEach(lease -> lease.holdAtMost(options.atMost()));
         outcome.complete(set);

@@ -3,6 +3,7 @@ package dev.carabiner.internal.lock.coordinator;
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.messages.MemberMessage;
 import dev.carabiner.internal.lock.messages.MemberMessage.Commands;
+import dev.carabiner.internal.lock.messages.MemberSender;
 import dev.carabiner.internal.lock.rules.AttemptId;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockReply;
@@ -15,7 +16,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -29,7 +29,7 @@ public final class CommandOutbox {
     private final String memberId;
     private final Timers timers;
     private final SharedRing ring;
-    private final BiConsumer<String, MemberMessage> send;
+    private final MemberSender sender;
     private final Runnable beforeFlush;
 
     // Owned by the coordination context. Numbers only rise, so the first of each is its lowest.
@@ -40,11 +40,11 @@ public final class CommandOutbox {
     private long lastNumber;
 
     /** @param beforeFlush may add further commands to the messages that are about to leave */
-    CommandOutbox(LockPorts ports, SharedRing ring, BiConsumer<String, MemberMessage> send, Runnable beforeFlush) {
+    CommandOutbox(LockPorts ports, SharedRing ring, MemberSender sender, Runnable beforeFlush) {
         this.memberId = ports.memberId();
         this.timers = ports.timers();
         this.ring = ring;
-        this.send = send;
+        this.sender = sender;
         this.beforeFlush = beforeFlush;
     }
 
@@ -111,7 +111,7 @@ public final class CommandOutbox {
         Map<String, List<Commands.ShardCommand>> leaving = new LinkedHashMap<>(byOwner);
         byOwner.clear();
         leaving.forEach((owner, commands) ->
-                send.accept(owner, new Commands(ring.view().version(), memberId, watermark, commands)));
+                sender.send(owner, new Commands(ring.view().version(), memberId, watermark, commands)));
     }
 
     private long watermark() {

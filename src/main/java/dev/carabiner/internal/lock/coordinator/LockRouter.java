@@ -3,7 +3,7 @@ package dev.carabiner.internal.lock.coordinator;
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.LockSettings;
 import dev.carabiner.internal.lock.Shards;
-import dev.carabiner.internal.lock.messages.MemberMessage;
+import dev.carabiner.internal.lock.messages.MemberSender;
 import dev.carabiner.internal.lock.rules.AttemptId;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.ports.RingView;
@@ -14,7 +14,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
@@ -50,14 +49,10 @@ public final class LockRouter {
 
     /** @param backlogSize returns how many acquires wait in the {@link AcquireBacklog} */
     public LockRouter(
-            LockPorts ports,
-            SharedRing ring,
-            LockSettings settings,
-            BiConsumer<String, MemberMessage> send,
-            IntSupplier backlogSize) {
+            LockPorts ports, SharedRing ring, LockSettings settings, MemberSender sender, IntSupplier backlogSize) {
         this.ports = ports;
         this.backlogSize = backlogSize;
-        this.outbox = new CommandOutbox(ports, ring, send, this::startReadyCalls);
+        this.outbox = new CommandOutbox(ports, ring, sender, this::startReadyCalls);
         this.window = new Window(WINDOW_FACTOR * settings.limits().window(), settings.shards());
         for (int shard = 0; shard < settings.shards(); shard++) {
             routes.add(new ShardRoute(shard, ports, ring, outbox));

@@ -5,6 +5,7 @@ import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.documents.LockDocuments;
 import dev.carabiner.internal.lock.messages.Interest;
 import dev.carabiner.internal.lock.messages.MemberMessage;
+import dev.carabiner.internal.lock.messages.MemberSender;
 import dev.carabiner.internal.lock.rules.LockChange;
 import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.membership.MembershipChange;
@@ -26,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
 
 /**
  * Tracks the watchers at this member, and sends their interest to all members, because any of them
@@ -56,7 +56,7 @@ public final class Watches {
 
     private final String memberId;
     private final Timers timers;
-    private final BiConsumer<String, MemberMessage> send;
+    private final MemberSender sender;
 
     // Owned by the coordination context.
     private final Map<Topic, Set<Watcher>> watchers = new HashMap<>();
@@ -69,10 +69,10 @@ public final class Watches {
     private RingView view;
     private boolean closed;
 
-    public Watches(LockPorts ports, SharedRing ring, BiConsumer<String, MemberMessage> send) {
+    public Watches(LockPorts ports, SharedRing ring, MemberSender sender) {
         this.memberId = ports.memberId();
         this.timers = ports.timers();
-        this.send = send;
+        this.sender = sender;
         this.deliveries = new Throttle(timers, RATE_LIMIT);
         this.view = ring.view();
     }
@@ -203,7 +203,7 @@ public final class Watches {
      */
     public void sendInterestTo(String owner) {
         if (!sentInterest.isEmpty() && !closed) {
-            send.accept(owner, watching());
+            sender.send(owner, watching());
         }
     }
 
@@ -224,7 +224,7 @@ public final class Watches {
             return;
         }
         sentInterest = Interest.of(names, prefixes);
-        view.members().forEach(member -> send.accept(member.id(), watching()));
+        view.members().forEach(member -> sender.send(member.id(), watching()));
         next.ifPresent(Timers.Timer::cancel);
         // If there is no watcher left, the owners have just received an empty interest, and the
         // timer stops.

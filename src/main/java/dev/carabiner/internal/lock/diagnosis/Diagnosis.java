@@ -1,14 +1,13 @@
 package dev.carabiner.internal.lock.diagnosis;
 
 import dev.carabiner.internal.lock.LockPorts;
-import dev.carabiner.internal.lock.messages.MemberMessage;
+import dev.carabiner.internal.lock.messages.MemberSender;
 import dev.carabiner.internal.lock.rules.LockView;
 import dev.carabiner.internal.ports.SharedRing;
 import dev.carabiner.internal.protocol.PartitionLocks;
 import dev.carabiner.internal.values.LockName;
 import io.vertx.core.Future;
 import java.util.List;
-import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /** The lease history and the deadlock detection of one member. */
@@ -26,16 +25,16 @@ public record Diagnosis(
     public static Diagnosis of(
             LockPorts ports,
             SharedRing ring,
-            BiConsumer<String, MemberMessage> send,
+            MemberSender sender,
             long historyBytes,
             Function<LockName, Future<LockView>> read) {
-        Surveys surveys = new Surveys(ports, ring, send);
+        Surveys surveys = new Surveys(ports, ring, sender);
         LeaseHistory history = new LeaseHistory(ports, surveys, historyBytes);
         NestedWaits waits = new NestedWaits(ports.ticker(), surveys);
         return new Diagnosis(
                 surveys,
                 history,
-                new HistoryHandover(ports, ring, send, surveys, history),
+                new HistoryHandover(ports, ring, sender, surveys, history),
                 new BreakNotes(surveys, history),
                 waits,
                 new Deadlocks(ports, surveys, waits, read));

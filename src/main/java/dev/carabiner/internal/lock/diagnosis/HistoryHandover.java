@@ -4,6 +4,7 @@ import dev.carabiner.Member;
 import dev.carabiner.MemberState;
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.messages.MemberMessage;
+import dev.carabiner.internal.lock.messages.MemberSender;
 import dev.carabiner.internal.ports.SharedRing;
 import dev.carabiner.internal.ports.Timers;
 import io.vertx.core.Future;
@@ -18,7 +19,6 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
 
 /**
  * Hands the history of a member that leaves to one that stays, its <b>successor</b>.
@@ -40,7 +40,7 @@ public final class HistoryHandover {
 
     private final LockPorts ports;
     private final SharedRing ring;
-    private final BiConsumer<String, MemberMessage> send;
+    private final MemberSender sender;
     private final Surveys surveys;
     private final LeaseHistory history;
 
@@ -62,15 +62,10 @@ public final class HistoryHandover {
         }
     }
 
-    HistoryHandover(
-            LockPorts ports,
-            SharedRing ring,
-            BiConsumer<String, MemberMessage> send,
-            Surveys surveys,
-            LeaseHistory history) {
+    HistoryHandover(LockPorts ports, SharedRing ring, MemberSender sender, Surveys surveys, LeaseHistory history) {
         this.ports = ports;
         this.ring = ring;
-        this.send = send;
+        this.sender = sender;
         this.surveys = surveys;
         this.history = history;
         surveys.register(COMPLETE, this::onComplete);
@@ -115,7 +110,7 @@ public final class HistoryHandover {
 
     public void onPiece(MemberMessage.HandedHistory message) {
         boolean isTaken = history.isRecording() && take(message.piece());
-        send.accept(
+        sender.send(
                 message.sender(), new MemberMessage.HistoryReceipt(ring.view().version(), message.number(), isTaken));
     }
 
@@ -149,7 +144,7 @@ public final class HistoryHandover {
                 sendPiece();
             }
         });
-        send.accept(
+        sender.send(
                 successor.id, new MemberMessage.HandedHistory(ring.view().version(), ports.memberId(), number, piece));
     }
 

@@ -5,6 +5,7 @@ import dev.carabiner.internal.base.text.OwnJson;
 import dev.carabiner.internal.base.timing.Pacer;
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.messages.MemberMessage;
+import dev.carabiner.internal.lock.messages.MemberSender;
 import dev.carabiner.internal.ports.RingView;
 import dev.carabiner.internal.ports.SharedRing;
 import dev.carabiner.internal.ports.Timers;
@@ -36,7 +37,7 @@ public final class Surveys {
 
     private final LockPorts ports;
     private final SharedRing ring;
-    private final BiConsumer<String, MemberMessage> send;
+    private final MemberSender sender;
     private final Pacer pacer;
     private final Map<String, UnaryOperator<JsonObject>> topics = new HashMap<>();
     private final Map<Long, PendingSurvey> pending = new HashMap<>();
@@ -45,10 +46,10 @@ public final class Surveys {
     private record PendingSurvey(
             String topic, Map<String, Member> awaited, BiConsumer<Member, JsonObject> onResponse, Promise<Void> done) {}
 
-    Surveys(LockPorts ports, SharedRing ring, BiConsumer<String, MemberMessage> send) {
+    Surveys(LockPorts ports, SharedRing ring, MemberSender sender) {
         this.ports = ports;
         this.ring = ring;
-        this.send = send;
+        this.sender = sender;
         this.pacer = new Pacer(ports.timers(), ITERATION_BYTES);
     }
 
@@ -65,7 +66,7 @@ public final class Surveys {
         RingView view = ring.view();
         MemberMessage message = new MemberMessage.Diagnostic(
                 view.version(), ports.memberId(), ++lastNumber, topic, OwnJson.text(query));
-        view.members().forEach(member -> send.accept(member.id(), message));
+        view.members().forEach(member -> sender.send(member.id(), message));
     }
 
     /**
@@ -89,7 +90,7 @@ public final class Surveys {
                 new MemberMessage.Diagnostic(view.version(), ports.memberId(), number, topic, OwnJson.text(query));
         for (Member member : view.members()) {
             survey.awaited().put(member.id(), member);
-            send.accept(member.id(), message);
+            sender.send(member.id(), message);
         }
         Timers.Timer timeout = ports.timers().after(RESPONSE_TIMEOUT, survey.done()::tryComplete);
         return survey.done().future().map(done -> {
@@ -111,7 +112,7 @@ public final class Surveys {
         PendingSurvey survey = message.topic().isEmpty() ? pending.get(message.number()) : null;
         if (topic != null) {
             String response = OwnJson.text(topic.apply(OwnJson.object(message.json())));
-            send.accept(
+            sender.send(
                     message.sender(),
                     new MemberMessage.Diagnostic(
                             ring.view().version(), ports.memberId(), message.number(), "", response));

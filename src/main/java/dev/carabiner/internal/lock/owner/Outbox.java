@@ -4,6 +4,7 @@ import dev.carabiner.internal.lock.EndedLeases;
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.messages.MemberMessage;
 import dev.carabiner.internal.lock.messages.MemberMessage.HandedOver.HandoverState;
+import dev.carabiner.internal.lock.messages.MemberSender;
 import dev.carabiner.internal.lock.rules.AttemptId;
 import dev.carabiner.internal.lock.rules.LockChange;
 import dev.carabiner.internal.lock.rules.LockReply;
@@ -17,7 +18,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 
 /**
  * Sends the messages of a member's lanes. All replies to one member in one iteration of the event
@@ -28,7 +28,7 @@ public final class Outbox implements LaneOutput {
     private final SharedRing ring;
     private final InterestedCoordinators interested;
     private final RequestLogContext logContext;
-    private final BiConsumer<String, MemberMessage> send;
+    private final MemberSender sender;
     private final int bulk;
 
     // Owned by the coordination context.
@@ -44,13 +44,13 @@ public final class Outbox implements LaneOutput {
             SharedRing ring,
             InterestedCoordinators interested,
             RequestLogContext logContext,
-            BiConsumer<String, MemberMessage> send,
+            MemberSender sender,
             int bulk) {
         this.ports = ports;
         this.ring = ring;
         this.interested = interested;
         this.logContext = logContext;
-        this.send = send;
+        this.sender = sender;
         this.bulk = bulk;
         this.large = new LargeReplies(ports.timers(), ports.ticker());
     }
@@ -63,7 +63,7 @@ public final class Outbox implements LaneOutput {
 
     private void sendAlone(AttemptId to, LockReply reply) {
         var item = new MemberMessage.Replies.AttemptReply(to.number(), reply);
-        send.accept(to.coordinator(), new MemberMessage.Replies(ring.view().version(), List.of(item)));
+        sender.send(to.coordinator(), new MemberMessage.Replies(ring.view().version(), List.of(item)));
     }
 
     private void sendBatched(AttemptId to, LockReply reply) {
@@ -108,11 +108,11 @@ public final class Outbox implements LaneOutput {
         Map<String, List<MemberMessage.Replies.AttemptReply>> readyReplies = takeAll(replies);
         Map<String, List<Push>> readyPushes = takeAll(pushes);
         Map<String, List<LockChange>> readyChanges = takeAll(changes);
-        readyReplies.forEach((to, items) -> send.accept(to, new MemberMessage.Replies(version, items)));
-        readyPushes.forEach((to, items) -> send.accept(to, new MemberMessage.Pushed(version, items)));
+        readyReplies.forEach((to, items) -> sender.send(to, new MemberMessage.Replies(version, items)));
+        readyPushes.forEach((to, items) -> sender.send(to, new MemberMessage.Pushed(version, items)));
         // Send changes after the replies. Then a client that reads a lock and later receives a
         // change never mistakes the older state for the newer.
-        readyChanges.forEach((to, items) -> send.accept(to, new MemberMessage.Changed(version, items)));
+        readyChanges.forEach((to, items) -> sender.send(to, new MemberMessage.Changed(version, items)));
     }
 
     private static <T> Map<String, T> takeAll(Map<String, T> waiting) {
@@ -127,18 +127,18 @@ public final class Outbox implements LaneOutput {
     @Override
     public void broadcastClaim(int shard, long epoch) {
         MemberMessage claimed = new MemberMessage.Claimed(ring.view().version(), shard, epoch, ports.memberId());
-        ring.view().members().forEach(member -> send.accept(member.id(), claimed));
+        ring.view().members().forEach(member -> sender.send(member.id(), claimed));
     }
 
     @Override
     public void requestHandover(String owner, int shard, long epoch) {
-        send.accept(owner, new MemberMessage.HandOver(ring.view().version(), shard, epoch, ports.memberId()));
+        sender.send(owner, new MemberMessage.HandOver(ring.view().version(), shard, epoch, ports.memberId()));
     }
 
     @Override
     public void handOver(String successor, int shard, Optional<HandoverState> handed) {
         if (handed.isEmpty()) {
-            send.accept(successor, new MemberMessage.HandedOver(ring.view().version(), shard, handed));
+            sender.send(successor, new MemberMessage.HandedOver(ring.view().version(), shard, handed));
         } else {
             sendInParts(successor, shard, new ArrayDeque<>(handed.get().inParts(bulk)));
         }
@@ -149,7 +149,7 @@ public final class Outbox implements LaneOutput {
      * loop, and the successor's, for a while.
      */
     private void sendInParts(String successor, int shard, ArrayDeque<HandoverState> parts) {
-        send.accept(successor, new MemberMessage.HandedOver(ring.view().version(), shard, Optional.of(parts.remove())));
+        sender.send(successor, new MemberMessage.HandedOver(ring.view().version(), shard, Optional.of(parts.remove())));
         if (!parts.isEmpty()) {
             Timers.Timer unused =
                     ports.timers().after(Timers.afterPiece(parts.size()), () -> sendInParts(successor, shard, parts));

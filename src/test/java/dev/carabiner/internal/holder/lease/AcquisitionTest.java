@@ -6,7 +6,7 @@ import dev.carabiner.ErrorCode;
 import dev.carabiner.Lease;
 import dev.carabiner.LockException;
 import dev.carabiner.LockOptions;
-import dev.carabiner.internal.holder.LinkedLocks;
+import dev.carabiner.internal.holder.HolderLocks;
 import dev.carabiner.internal.holder.ManualHolder;
 import dev.carabiner.internal.holder.ScriptedLink;
 import io.vertx.core.Future;
@@ -24,7 +24,7 @@ final class AcquisitionTest {
 
     private final ManualHolder time = new ManualHolder();
     private final ScriptedLink link = new ScriptedLink(time);
-    private final LinkedLocks locks = link.locks("tester");
+    private final HolderLocks locks = link.locks("tester");
 
     private static String code(Future<?> failed) {
         assertThat(failed.failed()).as("failed: " + failed).isTrue();

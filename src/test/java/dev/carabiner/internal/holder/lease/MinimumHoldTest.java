@@ -8,7 +8,7 @@ import dev.carabiner.Lease;
 import dev.carabiner.LockException;
 import dev.carabiner.LockOptions;
 import dev.carabiner.LockRequest;
-import dev.carabiner.internal.holder.LinkedLocks;
+import dev.carabiner.internal.holder.HolderLocks;
 import dev.carabiner.internal.holder.ManualHolder;
 import dev.carabiner.internal.holder.ScriptedLink;
 import dev.carabiner.internal.holder.ScriptedLink.Asked;
@@ -29,7 +29,7 @@ final class MinimumHoldTest {
 
     private final ManualHolder time = new ManualHolder();
     private final ScriptedLink link = new ScriptedLink(time);
-    private final LinkedLocks locks = link.locks("tester");
+    private final HolderLocks locks = link.locks("tester");
 
     @CanIgnoreReturnValue
     private Lease acquired(LockOptions options) {
@@ -101,16 +101,16 @@ final class MinimumHoldTest {
 
     @Test
     void renew_withAShorterTimeToLive_isAskedForOnlyWithoutAutomaticRenewal() {
-        var unused = ((LinkedLease) acquired(OPTIONS)).renewHere(1_000);
+        var unused = ((HolderLease) acquired(OPTIONS)).renewHere(1_000);
         assertThat(link.take("lock.renew").args().getLong("ttl")).isEqualTo(9_000);
 
-        unused = ((LinkedLease) acquired(OPTIONS.withoutRenewal())).renewHere(1_000);
+        unused = ((HolderLease) acquired(OPTIONS.withoutRenewal())).renewHere(1_000);
         assertThat(link.take("lock.renew").args().getLong("ttl")).isEqualTo(1_000);
     }
 
     @Test
     void downgrade_countsAsDoneUnlessItIsRefusedForCertain() {
-        LinkedLease lease = (LinkedLease) acquired(LockOptions.defaults());
+        HolderLease lease = (HolderLease) acquired(LockOptions.defaults());
 
         var unused = lease.downgrade();
         link.take("lock.downgrade").answer().fail(LockFailures.needsFormat("lock.downgrade", 4, 3));

@@ -6,7 +6,7 @@ import dev.carabiner.ErrorCode;
 import dev.carabiner.Lease;
 import dev.carabiner.LeaseSet;
 import dev.carabiner.LockOptions;
-import dev.carabiner.internal.holder.LinkedLocks;
+import dev.carabiner.internal.holder.HolderLocks;
 import dev.carabiner.internal.holder.ManualHolder;
 import dev.carabiner.internal.holder.ScriptedLink;
 import io.vertx.core.Future;
@@ -22,7 +22,7 @@ final class OutageTest {
 
     private final ManualHolder time = new ManualHolder();
     private final ScriptedLink link = new ScriptedLink(time);
-    private final LinkedLocks locks = link.locks("tester");
+    private final HolderLocks locks = link.locks("tester");
 
     private void assertFailsAfter(long millis, Future<?> acquiring) {
         time.passMillis(millis - 1);

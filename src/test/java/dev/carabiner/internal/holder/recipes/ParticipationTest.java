@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.RecordedPartitions;
-import dev.carabiner.internal.holder.LinkedLocks;
+import dev.carabiner.internal.holder.HolderLocks;
 import dev.carabiner.internal.holder.ManualHolder;
 import dev.carabiner.internal.holder.lease.JsonLink;
 import io.vertx.core.Future;
@@ -24,7 +24,7 @@ final class ParticipationTest {
         RecordedPartitions work = new RecordedPartitions();
         ManualHolder holder = new ManualHolder();
 
-        var unused = new LinkedLocks(holder, new JsonLink(this::answer), "me").partitions("work", 1, work);
+        var unused = new HolderLocks(holder, new JsonLink(this::answer), "me").partitions("work", 1, work);
         holder.passMillis(100);
 
         assertThat(work.starts()).isZero();

@@ -6,10 +6,10 @@ import dev.carabiner.Lease;
 import dev.carabiner.LockOptions;
 import dev.carabiner.PartitionHandler;
 import dev.carabiner.internal.base.trouble.HandlerCalls;
-import dev.carabiner.internal.holder.LinkedLocks;
+import dev.carabiner.internal.holder.HolderLocks;
 import dev.carabiner.internal.holder.ManualHolder;
+import dev.carabiner.internal.holder.lease.HolderLease;
 import dev.carabiner.internal.holder.lease.JsonLink;
-import dev.carabiner.internal.holder.lease.LinkedLease;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -35,10 +35,10 @@ final class PartitionRunsTest {
     void partition_thatDoesNotStop_isLeftToExpire() {
         ManualHolder holder = new ManualHolder();
         Future<Lease> lease =
-                new LinkedLocks(holder, new JsonLink(this::grant), "me").acquire("work/0", LockOptions.defaults());
+                new HolderLocks(holder, new JsonLink(this::grant), "me").acquire("work/0", LockOptions.defaults());
         holder.passMillis(10);
         PartitionRuns runs = new PartitionRuns(holder, new HandlerCalls(holder, this), UNSTOPPABLE);
-        Future<LeasedRun.Outcome> outcome = runs.run(0, (LinkedLease) lease.result(), ended -> {});
+        Future<LeasedRun.Outcome> outcome = runs.run(0, (HolderLease) lease.result(), ended -> {});
         holder.passMillis(10);
 
         runs.retainAtMost(0);

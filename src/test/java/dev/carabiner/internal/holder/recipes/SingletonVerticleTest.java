@@ -8,7 +8,7 @@ import dev.carabiner.ErrorCode;
 import dev.carabiner.Leadership;
 import dev.carabiner.SingletonDeployment;
 import dev.carabiner.SingletonOptions;
-import dev.carabiner.internal.holder.LinkedLocks;
+import dev.carabiner.internal.holder.HolderLocks;
 import dev.carabiner.internal.holder.ManualHolder;
 import dev.carabiner.internal.holder.ScriptedLink;
 import dev.carabiner.internal.holder.TestVerticle;
@@ -27,7 +27,7 @@ final class SingletonVerticleTest {
 
     private final ManualHolder time = new ManualHolder();
     private final ScriptedLink link = new ScriptedLink(time);
-    private final LinkedLocks locks = link.locks("here");
+    private final HolderLocks locks = link.locks("here");
     private final Stage stage = new Stage();
     private final SingletonDeployment singleton = locks.deploySingleton("cron", OPTIONS, stage);
 

@@ -8,7 +8,7 @@ import dev.carabiner.OperationFailure;
 import dev.carabiner.PartitionHandler;
 import dev.carabiner.Partitions;
 import dev.carabiner.Warnings;
-import dev.carabiner.internal.holder.LinkedLocks;
+import dev.carabiner.internal.holder.HolderLocks;
 import dev.carabiner.internal.holder.ManualHolder;
 import dev.carabiner.internal.holder.lease.JsonLink;
 import io.vertx.core.Future;
@@ -38,7 +38,7 @@ final class TroubledParticipantTest {
     }
 
     private Partitions join(int count, Supplier<Future<Void>> start) {
-        joined.add(new LinkedLocks(holder, link, "me").partitions(name, count, new PartitionHandler() {
+        joined.add(new HolderLocks(holder, link, "me").partitions(name, count, new PartitionHandler() {
             @Override
             public Future<Void> start(int partition, Lease lease) {
                 return start.get();

@@ -9,7 +9,7 @@ import dev.carabiner.LockException;
 import dev.carabiner.LockOptions;
 import dev.carabiner.LockRequest;
 import dev.carabiner.Warnings;
-import dev.carabiner.internal.holder.LinkedLocks;
+import dev.carabiner.internal.holder.HolderLocks;
 import dev.carabiner.internal.holder.ManualHolder;
 import dev.carabiner.internal.holder.ScriptedLink;
 import dev.carabiner.internal.holder.TestVerticle;
@@ -28,7 +28,7 @@ final class CallerScopesTest {
 
     private final ManualHolder time = new ManualHolder();
     private final ScriptedLink link = new ScriptedLink(time);
-    private final LinkedLocks locks = link.locks("tester");
+    private final HolderLocks locks = link.locks("tester");
     private final TestVerticle verticle = new TestVerticle("Billing");
     private final Promise<String> work = Promise.promise();
     private final List<Lease> working = new ArrayList<>();

@@ -9,7 +9,7 @@ import dev.carabiner.Lease;
 import dev.carabiner.LeaseSet;
 import dev.carabiner.LockException;
 import dev.carabiner.LockOptions;
-import dev.carabiner.internal.holder.LinkedLocks;
+import dev.carabiner.internal.holder.HolderLocks;
 import dev.carabiner.internal.holder.ManualHolder;
 import dev.carabiner.internal.holder.ScriptedLink;
 import dev.carabiner.internal.holder.ScriptedLink.Asked;
@@ -30,7 +30,7 @@ final class LeaseSetTest {
 
     private final ManualHolder time = new ManualHolder();
     private final ScriptedLink link = new ScriptedLink(time);
-    private final LinkedLocks locks = link.locks("tester");
+    private final HolderLocks locks = link.locks("tester");
     private long lastToken;
 
     @CanIgnoreReturnValue

@@ -26,8 +26,8 @@ import java.util.function.Supplier;
  * A lease at its holder, until it is lost or released. Each renewal counts from when it was sent.
  * Only the holder's clock or the service decides that the lease is lost, never a failed request.
  */
-public final class LinkedLease implements Lease, Holding {
-    private static final Logger LOG = System.getLogger(LinkedLease.class.getName());
+public final class HolderLease implements Lease, Holding {
+    private static final Logger LOG = System.getLogger(HolderLease.class.getName());
 
     /** How long the holder waits for the listeners of {@link #lost} on a context that is blocked. */
     private static final Duration NOTIFY_TIMEOUT = Duration.ofMillis(500);
@@ -91,7 +91,7 @@ public final class LinkedLease implements Lease, Holding {
         }
     }
 
-    LinkedLease(HolderContext context, LockLink link, LeaseKey key, Terms terms, Optional<RenewalSchedule> schedule) {
+    HolderLease(HolderContext context, LockLink link, LeaseKey key, Terms terms, Optional<RenewalSchedule> schedule) {
         this.context = context;
         this.link = link;
         this.key = key;
@@ -434,7 +434,7 @@ public final class LinkedLease implements Lease, Holding {
     private final class Renewals implements RenewalSchedule.Listener {
         @Override
         public void renewed(long sentNanos, long ttlMillis) {
-            LinkedLease.this.renewed(sentNanos, ttlMillis);
+            HolderLease.this.renewed(sentNanos, ttlMillis);
         }
 
         @Override

@@ -14,8 +14,8 @@ import dev.carabiner.internal.holder.lease.HolderContext;
 import dev.carabiner.internal.holder.lease.HolderContext.CallingVerticle;
 import dev.carabiner.internal.holder.lease.ServiceErrors;
 import dev.carabiner.internal.holder.scope.CallerScope;
+import dev.carabiner.internal.holder.scope.HolderLeaseSet;
 import dev.carabiner.internal.holder.scope.LeasedWork;
-import dev.carabiner.internal.holder.scope.LinkedLeaseSet;
 import dev.carabiner.internal.holder.scope.ScopedLocks;
 import dev.carabiner.internal.holder.scope.SetAcquisition;
 import dev.carabiner.internal.vertx.Relocation;
@@ -30,14 +30,14 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** The locks of one holder, for threads that block. One lock is acquired as a set of one. */
-public final class LinkedBlockingLocks implements BlockingLocks {
+public final class HolderBlockingLocks implements BlockingLocks {
     private final HolderContext context;
     private final ScopedLocks locks;
     private final BlockingHolding.Shared shared;
     private final ThreadHolds holds;
     private final String holder;
 
-    public LinkedBlockingLocks(HolderContext context, ScopedLocks locks, LeasedWork work, String holder) {
+    public HolderBlockingLocks(HolderContext context, ScopedLocks locks, LeasedWork work, String holder) {
         this.context = context;
         this.locks = locks;
         this.holder = holder;
@@ -70,7 +70,7 @@ public final class LinkedBlockingLocks implements BlockingLocks {
         return only(BlockedThreads.join(new Request(Collections.singletonList(name), options).granted));
     }
 
-    private BlockingHolding.One only(LinkedLeaseSet set) {
+    private BlockingHolding.One only(HolderLeaseSet set) {
         return new BlockingHolding.One(shared, set.linked().get(0));
     }
 
@@ -132,7 +132,7 @@ public final class LinkedBlockingLocks implements BlockingLocks {
         }
     }
 
-    private LinkedLeaseSet await(List<String> names, LockOptions options) throws InterruptedException {
+    private HolderLeaseSet await(List<String> names, LockOptions options) throws InterruptedException {
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
@@ -148,7 +148,7 @@ public final class LinkedBlockingLocks implements BlockingLocks {
 
     /** The request of one thread. */
     private final class Request {
-        private final CompletableFuture<LinkedLeaseSet> granted;
+        private final CompletableFuture<HolderLeaseSet> granted;
 
         // Owned by the holder's context.
         private Optional<SetAcquisition> acquisition = Optional.empty();
@@ -170,7 +170,7 @@ public final class LinkedBlockingLocks implements BlockingLocks {
             granted = shared.threads().begin(() -> {
                 SetAcquisition begun = locks.beginAll(names, named, CallerScope.Use.WORK, caller);
                 acquisition = Optional.of(begun);
-                span.endWith(begun.outcome(), LinkedLeaseSet::linked);
+                span.endWith(begun.outcome(), HolderLeaseSet::linked);
                 return begun.outcome();
             });
         }

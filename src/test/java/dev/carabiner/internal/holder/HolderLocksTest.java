@@ -15,14 +15,14 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** Tests how long a holder may rely on its lease while answers are lost, late or unwelcome. */
-final class LinkedLocksTest {
+final class HolderLocksTest {
     private static final LockOptions TEN_SECONDS = LockOptions.defaults().withTtl(Duration.ofSeconds(10));
     /** 99 % of the time to live, less 20 ms. */
     private static final long HELD_MILLIS = 9_880;
 
     private final ManualHolder time = new ManualHolder();
     private final ScriptedLink link = new ScriptedLink(time);
-    private final LinkedLocks locks = link.locks("tester");
+    private final HolderLocks locks = link.locks("tester");
 
     private Lease acquired(LockOptions options) {
         Future<Lease> acquiring = locks.acquire("jobs", options);
@@ -401,7 +401,7 @@ final class LinkedLocksTest {
             throw failure;
         });
         grantAndRelease();
-        Future<String> nothing = locks.withLock("jobs", TEN_SECONDS, LinkedLocksTest::nothing);
+        Future<String> nothing = locks.withLock("jobs", TEN_SECONDS, HolderLocksTest::nothing);
         grantAndRelease();
 
         assertThat(failing.cause()).isSameAs(failure);

@@ -13,27 +13,27 @@ import dev.carabiner.Partitions;
 import dev.carabiner.SingletonDeployment;
 import dev.carabiner.SingletonOptions;
 import dev.carabiner.internal.base.trouble.HandlerCalls;
-import dev.carabiner.internal.holder.async.LinkedAsyncLocks;
+import dev.carabiner.internal.holder.async.HolderAsyncLocks;
 import dev.carabiner.internal.holder.async.StageDelivery;
-import dev.carabiner.internal.holder.blocking.LinkedBlockingLocks;
+import dev.carabiner.internal.holder.blocking.HolderBlockingLocks;
 import dev.carabiner.internal.holder.lease.AcquireSpan;
 import dev.carabiner.internal.holder.lease.Acquisition;
 import dev.carabiner.internal.holder.lease.HolderContext;
 import dev.carabiner.internal.holder.lease.HolderContext.CallingVerticle;
 import dev.carabiner.internal.holder.lease.HolderFlow;
-import dev.carabiner.internal.holder.lease.LinkedLease;
+import dev.carabiner.internal.holder.lease.HolderLease;
 import dev.carabiner.internal.holder.lease.LockLink;
 import dev.carabiner.internal.holder.lease.ServiceErrors;
 import dev.carabiner.internal.holder.recipes.Deployer;
+import dev.carabiner.internal.holder.recipes.HolderElection;
 import dev.carabiner.internal.holder.recipes.LeaderWatches;
-import dev.carabiner.internal.holder.recipes.LinkedElection;
 import dev.carabiner.internal.holder.recipes.PartitionGroups;
 import dev.carabiner.internal.holder.recipes.SingletonVerticle;
 import dev.carabiner.internal.holder.scope.CallerScope;
 import dev.carabiner.internal.holder.scope.CallerScope.Use;
 import dev.carabiner.internal.holder.scope.CallerScopes;
+import dev.carabiner.internal.holder.scope.HolderLeaseSet;
 import dev.carabiner.internal.holder.scope.LeasedWork;
-import dev.carabiner.internal.holder.scope.LinkedLeaseSet;
 import dev.carabiner.internal.holder.scope.ScopedLocks;
 import dev.carabiner.internal.holder.scope.SetAcquisition;
 import dev.carabiner.internal.protocol.AcquireArgs;
@@ -59,7 +59,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The locks of one holder, over any {@link LockLink}. May be used from any context. */
-public final class LinkedLocks implements Locks, ScopedLocks {
+public final class HolderLocks implements Locks, ScopedLocks {
     /** How long {@link #beginToClose} waits for singletons and partitions to stop. */
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
@@ -71,16 +71,16 @@ public final class LinkedLocks implements Locks, ScopedLocks {
     private final String holder;
     private final HolderFlow flow;
     private final LeasedWork work;
-    private final LinkedBlockingLocks blocking;
+    private final HolderBlockingLocks blocking;
     private final LeaderWatches watches;
     private final PartitionGroups groups;
 
     // Owned by the holder's context.
     private final CallerScopes scopes;
     private final Map<String, Acquisition> pendingAcquires = new HashMap<>();
-    private final Map<String, LinkedLease> held = new LinkedHashMap<>();
+    private final Map<String, HolderLease> held = new LinkedHashMap<>();
     private final Set<SingletonVerticle> singletons = new LinkedHashSet<>();
-    private final List<Consumer<Future<List<LinkedLease>>>> observers = new ArrayList<>();
+    private final List<Consumer<Future<List<HolderLease>>>> observers = new ArrayList<>();
     private Optional<Future<Void>> closed = Optional.empty();
 
     /** Written by any caller. */
@@ -92,14 +92,14 @@ public final class LinkedLocks implements Locks, ScopedLocks {
      * @param holder describes the holder to people, unless {@link LockOptions#holder} is set; at
      *     most 256 characters
      */
-    public LinkedLocks(HolderContext context, LockLink link, String holder) {
+    public HolderLocks(HolderContext context, LockLink link, String holder) {
         this.context = context;
         this.link = link;
         this.holder = holder;
         this.flow = new HolderFlow(context, link);
         this.scopes = new CallerScopes(context);
         this.work = new LeasedWork(context, scopes);
-        this.blocking = new LinkedBlockingLocks(context, this, work, holder);
+        this.blocking = new HolderBlockingLocks(context, this, work, holder);
         this.watches = new LeaderWatches(context, link, scopes);
         this.groups = new PartitionGroups(context, link, this, watches, scopes);
         link.listen(new LinkListener());
@@ -215,15 +215,15 @@ public final class LinkedLocks implements Locks, ScopedLocks {
         return acquireAll(names, options, useOf(options), context.verticle()).map(LeaseSet.class::cast);
     }
 
-    private Future<LinkedLeaseSet> acquireAll(
+    private Future<HolderLeaseSet> acquireAll(
             Collection<String> names, LockOptions options, Use use, Optional<CallingVerticle> caller) {
-        Promise<LinkedLeaseSet> promise = context.promise();
+        Promise<HolderLeaseSet> promise = context.promise();
         List<String> copy = new ArrayList<>(names);
         AcquireSpan span = AcquireSpan.begin(context, copy);
         context.run(
                 () -> {
                     SetAcquisition acquisition = beginAll(copy, options, use, caller);
-                    span.endWith(acquisition.outcome(), LinkedLeaseSet::linked);
+                    span.endWith(acquisition.outcome(), HolderLeaseSet::linked);
                     acquisition.outcome().onComplete(outcome -> {
                         try {
                             promise.handle(outcome);
@@ -247,7 +247,7 @@ public final class LinkedLocks implements Locks, ScopedLocks {
             return acquisition;
         });
         all.outcome().onSuccess(set -> set.linked().forEach(lease -> scope.add(lease, use)));
-        observers.forEach(observer -> observer.accept(all.outcome().map(LinkedLeaseSet::linked)));
+        observers.forEach(observer -> observer.accept(all.outcome().map(HolderLeaseSet::linked)));
         names.stream().limit(1).forEach(name -> checkHold(name, options, all::refuse));
         all.begin(names);
         return all;
@@ -259,7 +259,7 @@ public final class LinkedLocks implements Locks, ScopedLocks {
         // The lease arrives on the context of the caller, so the work begins there.
         return request(name, options, Use.WORK, caller)
                 .granted()
-                .compose(lease -> work.run((LinkedLease) lease, options, caller, () -> function.apply(lease)));
+                .compose(lease -> work.run((HolderLease) lease, options, caller, () -> function.apply(lease)));
     }
 
     @Override
@@ -275,8 +275,8 @@ public final class LinkedLocks implements Locks, ScopedLocks {
         return blocking;
     }
 
-    public LinkedAsyncLocks async(StageDelivery delivery) {
-        return new LinkedAsyncLocks(context, this, work, blocking.threads(), delivery);
+    public HolderAsyncLocks async(StageDelivery delivery) {
+        return new HolderAsyncLocks(context, this, work, blocking.threads(), delivery);
     }
 
     @Override
@@ -285,7 +285,7 @@ public final class LinkedLocks implements Locks, ScopedLocks {
     }
 
     @Override
-    public void observe(Consumer<Future<List<LinkedLease>>> observer) {
+    public void observe(Consumer<Future<List<HolderLease>>> observer) {
         context.run(() -> observers.add(observer));
     }
 
@@ -295,7 +295,7 @@ public final class LinkedLocks implements Locks, ScopedLocks {
 
     /** The election with this name. Sends no request yet. */
     public Election election(String name) {
-        return new LinkedElection(context, link, this, watches, name);
+        return new HolderElection(context, link, this, watches, name);
     }
 
     /**
@@ -392,7 +392,7 @@ public final class LinkedLocks implements Locks, ScopedLocks {
         public void lost(String leaseId, long token, Lease.Loss how, String reason) {
             // Runs as a separate task, because an earlier grant may still be queued on the context.
             context.run(() -> {
-                LinkedLease lease = held.get(leaseId);
+                HolderLease lease = held.get(leaseId);
                 Acquisition acquisition = pendingAcquires.get(leaseId);
                 if (acquisition != null) {
                     acquisition.onLost();
@@ -416,7 +416,7 @@ public final class LinkedLocks implements Locks, ScopedLocks {
         public void reconnected() {
             context.run(() -> {
                 int notified = 0;
-                for (LinkedLease lease : held.values()) {
+                for (HolderLease lease : held.values()) {
                     lease.reconnected(notified++);
                 }
             });

@@ -9,7 +9,7 @@ import dev.carabiner.OperationFailure;
 import dev.carabiner.Registration;
 import dev.carabiner.Standstill;
 import dev.carabiner.cluster.TestCluster;
-import dev.carabiner.internal.holder.LinkedLocks;
+import dev.carabiner.internal.holder.HolderLocks;
 import dev.carabiner.internal.holder.lease.JsonLink;
 import dev.carabiner.internal.holder.lease.OwnContext;
 import io.vertx.core.DeploymentOptions;
@@ -40,11 +40,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests the link over real sockets, to members that behave well or badly. */
 @ExtendWith(VertxExtension.class)
-final class SocketLinkIT {
+final class ReconnectingSocketIT {
     private Vertx vertx;
     private FakeMember first;
     private FakeMember second;
-    private final List<SocketLink> links = new ArrayList<>();
+    private final List<ReconnectingSocket> links = new ArrayList<>();
 
     @BeforeEach
     void start(Vertx unclustered) {
@@ -68,20 +68,20 @@ final class SocketLinkIT {
         return options(urls).withSilence(Duration.ofSeconds(1));
     }
 
-    private SocketLink begun(ClientOptions options) {
+    private ReconnectingSocket begun(ClientOptions options) {
         // Always draws the smallest number, so the first address is tried first.
-        SocketLink link = new SocketLink(vertx, options, (RandomGenerator) () -> 0L);
+        ReconnectingSocket link = new ReconnectingSocket(vertx, options, (RandomGenerator) () -> 0L);
         links.add(link);
         return link;
     }
 
-    private SocketLink opened(ClientOptions options) {
-        SocketLink link = begun(options);
+    private ReconnectingSocket opened(ClientOptions options) {
+        ReconnectingSocket link = begun(options);
         TestCluster.await(link.open());
         return link;
     }
 
-    private SocketLink openedToBoth() {
+    private ReconnectingSocket openedToBoth() {
         return opened(options(first.url(), second.url()));
     }
 
@@ -111,7 +111,7 @@ final class SocketLinkIT {
     @Test
     void open_whileItsLoopStallsForLongerThanItsLimit_stillConnects() {
         Duration limit = Duration.ofSeconds(6);
-        SocketLink link = begun(options(first.url()).connectingFor(limit));
+        ReconnectingSocket link = begun(options(first.url()).connectingFor(limit));
         Promise<Void> opened = Promise.promise();
 
         link.context().runOnContext(now -> {
@@ -134,7 +134,7 @@ final class SocketLinkIT {
     void open_atAClosedPort_failsInTimeAndSaysWhy() {
         String nobody = "ws://127.0.0.1:" + TestCluster.freePorts(1).getFirst();
         Duration connecting = Duration.ofSeconds(2);
-        SocketLink link = begun(options(nobody).connectingFor(connecting));
+        ReconnectingSocket link = begun(options(nobody).connectingFor(connecting));
         long begun = System.nanoTime();
 
         OperationFailure failure = failure(link.open());
@@ -150,7 +150,7 @@ final class SocketLinkIT {
         String dead = "ws://127.0.0.1:" + TestCluster.freePorts(1).getFirst();
         SilentMember silent = new SilentMember(vertx, false);
 
-        SocketLink link = opened(impatient(dead, silent.url(), first.url()));
+        ReconnectingSocket link = opened(impatient(dead, silent.url(), first.url()));
 
         TestCluster.awaitUntil(
                 "the third", () -> link.member().equals(Optional.of(Address.parse(URI.create(first.url())))));
@@ -159,7 +159,7 @@ final class SocketLinkIT {
 
     @Test
     void open_withACredential_sendsItWithEachHandshake() {
-        SocketLink link = opened(options(first.url()).withCredential("hunter2"));
+        ReconnectingSocket link = opened(options(first.url()).withCredential("hunter2"));
         first.close(1011);
         TestCluster.awaitUntil("a second socket", () -> first.handshakes() == 2);
 
@@ -169,7 +169,7 @@ final class SocketLinkIT {
 
     @Test
     void open_sendsNoOrigin_soThatAProxyMayReplaceHost() {
-        SocketLink link = opened(options(first.url()));
+        ReconnectingSocket link = opened(options(first.url()));
 
         assertThat(link.member()).isPresent();
         assertThat(first.handshakes()).isPositive();
@@ -179,7 +179,7 @@ final class SocketLinkIT {
     @Test
     void open_whereCredentialsAreRefused_failsAtOnceAndForGood() {
         first.refuse(401);
-        SocketLink link = begun(options(first.url(), second.url()));
+        ReconnectingSocket link = begun(options(first.url(), second.url()));
 
         assertThat(failure(link.open()).code()).isEqualTo(ErrorCode.UNAUTHENTICATED);
         assertThat(failure(link.closed()).code()).isEqualTo(ErrorCode.UNAUTHENTICATED);
@@ -190,7 +190,7 @@ final class SocketLinkIT {
 
     @Test
     void close_with4403_movesTheCallsToTheNextMember() {
-        SocketLink link = openedToBoth();
+        ReconnectingSocket link = openedToBoth();
         Future<JsonObject> call = link.call("lock.acquire", wait60());
         awaitAsked(first, 1);
         first.close(4403);
@@ -240,7 +240,7 @@ final class SocketLinkIT {
                 FakeMember.succeed(socket, kept.get(0), new JsonObject().put("n", 1));
             }
         });
-        SocketLink link = opened(options(first.url()));
+        ReconnectingSocket link = opened(options(first.url()));
         Future<JsonObject> one = link.call("lock.get", lock());
         Future<JsonObject> two = link.call("lock.acquire", lock());
         Future<JsonObject> three = link.call("lock.get", lock());
@@ -252,7 +252,7 @@ final class SocketLinkIT {
 
     @Test
     void call_underWayWhenItsMemberLeaves_isSentToTheNextAtOnce() {
-        SocketLink link = openedToBoth();
+        ReconnectingSocket link = openedToBoth();
         Future<JsonObject> wait = link.call("lock.acquire", lease().put("wait", 60_000));
         Future<JsonObject> renewal = link.call("lock.renew", lease());
         awaitAsked(first, 2);
@@ -279,7 +279,7 @@ final class SocketLinkIT {
     void members_thatAllSendOn_areNotAskedInABusyLoop() {
         first.greet(socket -> socket.close((short) 1001, "leaving").onFailure(gone -> {}));
         second.greet(socket -> socket.close((short) 1001, "leaving").onFailure(gone -> {}));
-        SocketLink link = begun(options(first.url(), second.url()));
+        ReconnectingSocket link = begun(options(first.url(), second.url()));
         // Take the time before the first try; once some tries have been seen, there may
         // already be more.
         long begun = System.nanoTime();
@@ -295,7 +295,7 @@ final class SocketLinkIT {
     void member_thatFallsSilent_isLeftWithinTheBound() {
         SilentMember silent = new SilentMember(vertx, true);
         second.echo();
-        SocketLink link = opened(impatient(silent.url(), second.url()));
+        ReconnectingSocket link = opened(impatient(silent.url(), second.url()));
 
         JsonObject answer = TestCluster.await(link.call("lock.renew", lease()));
 
@@ -304,7 +304,7 @@ final class SocketLinkIT {
 
     @Test
     void member_thatIsThereButQuiet_isNotLeft() {
-        SocketLink link = opened(options(first.url(), second.url()).withSilence(Duration.ofSeconds(3)));
+        ReconnectingSocket link = opened(options(first.url(), second.url()).withSilence(Duration.ofSeconds(3)));
         Future<Void> twoBounds = vertx.timer(6_000).mapEmpty();
         TestCluster.awaitUntil("twice the bound", twoBounds::isComplete);
 
@@ -317,7 +317,7 @@ final class SocketLinkIT {
         Vertx slow = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
         try {
             ClientOptions options = options(first.url(), second.url()).withSilence(Duration.ofSeconds(2));
-            SocketLink link = new SocketLink(slow, options, (RandomGenerator) () -> 0L);
+            ReconnectingSocket link = new ReconnectingSocket(slow, options, (RandomGenerator) () -> 0L);
             TestCluster.await(link.open());
             slow.runOnContext(now -> standStill(Duration.ofSeconds(3)));
             Future<Void> later = slow.timer(1_000).mapEmpty();
@@ -341,7 +341,7 @@ final class SocketLinkIT {
 
     @Test
     void member_thatOwesAnAnswer_isLeftForAnother_andACallWithoutAnAnswerEnds() {
-        SocketLink link = openedToBoth();
+        ReconnectingSocket link = openedToBoth();
         second.answer((socket, request) -> {
             if (!request.getString("op").equals("lock.acquire")) {
                 FakeMember.succeed(socket, request, request.getJsonObject("args"));
@@ -370,7 +370,7 @@ final class SocketLinkIT {
     void member_thatTalksNonsense_isLeftWithAReset() {
         first.answer((socket, request) -> socket.writeTextMessage("nonsense").onFailure(gone -> {}));
         second.echo();
-        SocketLink link = openedToBoth();
+        ReconnectingSocket link = openedToBoth();
 
         assertThat(TestCluster.await(link.call("lock.renew", lease()))).isEqualTo(lease());
         TestCluster.awaitUntil(
@@ -385,7 +385,7 @@ final class SocketLinkIT {
     void member_thatIsOnlyUnavailable_isLeftForAnother() {
         first.answer((socket, request) -> FakeMember.fail(socket, request, "unavailable"));
         second.echo();
-        SocketLink link = openedToBoth();
+        ReconnectingSocket link = openedToBoth();
 
         TestCluster.awaitUntil(
                 "another member",
@@ -398,7 +398,7 @@ final class SocketLinkIT {
     void member_thatDeliversNoMessageToAnEntity_isLeftForAnother() {
         first.answer((socket, request) -> FakeMember.fail(socket, request, "unavailable"));
         second.echo();
-        SocketLink link = openedToBoth();
+        ReconnectingSocket link = openedToBoth();
 
         TestCluster.awaitUntil(
                 "another member",
@@ -411,7 +411,7 @@ final class SocketLinkIT {
     @Test
     void call_whileThereIsNoSocket_isSentLater() {
         second.echo();
-        SocketLink link = openedToBoth();
+        ReconnectingSocket link = openedToBoth();
         first.refuse(503);
         second.refuse(503);
         first.close(1013);
@@ -424,7 +424,7 @@ final class SocketLinkIT {
 
     @Test
     void call_thatMustNotHappenTwice_isNotSentTwice() {
-        SocketLink link = openedToBoth();
+        ReconnectingSocket link = openedToBoth();
         second.echo();
         Future<JsonObject> all = link.call("lock.break", lock().put("reason", "r"));
         Future<JsonObject> one = link.call("lock.break", lease());
@@ -440,7 +440,7 @@ final class SocketLinkIT {
 
     @Test
     void call_beyondTheBound_isTooManyButRenewalsFindRoom() {
-        SocketLink link = opened(options(first.url()).withInFlight(10));
+        ReconnectingSocket link = opened(options(first.url()).withInFlight(10));
         for (int i = 0; i < 9; i++) {
             Future<JsonObject> unused = link.call("lock.acquire", lock().put("wait", 60_000));
         }
@@ -455,7 +455,7 @@ final class SocketLinkIT {
 
     @Test
     void call_thatIsTooLong_isRefusedHere_orWhenItsMemberSaysSo() {
-        SocketLink link = opened(options(first.url(), second.url()).withFrame(4096));
+        ReconnectingSocket link = opened(options(first.url(), second.url()).withFrame(4096));
         second.echo();
         Future<JsonObject> here = link.call("lock.get", lock().put("x", "ü".repeat(2048)));
         Future<JsonObject> there = link.call("lock.get", lock().put("x", "u".repeat(3000)));
@@ -476,7 +476,7 @@ final class SocketLinkIT {
                 request,
                 new JsonObject().put("state", new JsonObject().put("ring", new JsonObject().put("version", 9)))));
         List<JsonObject> events = new CopyOnWriteArrayList<>();
-        SocketLink link = openedToBoth();
+        ReconnectingSocket link = openedToBoth();
         link.onEvent(
                 (event, data) -> events.add(new JsonObject().put("event", event).put("data", data)));
         JsonArray topics = new JsonArray().add("ring").add("members");
@@ -506,7 +506,7 @@ final class SocketLinkIT {
 
     @Test
     void listener_takenBack_isToldNothingMore() {
-        SocketLink link = openedToBoth();
+        ReconnectingSocket link = openedToBoth();
         List<String> events = new CopyOnWriteArrayList<>();
         Registration cancelled = link.listen((event, data) -> events.add("cancelled " + event));
         link.onEvent((event, data) -> events.add(event));
@@ -526,7 +526,7 @@ final class SocketLinkIT {
         first.echo();
         second.answer((socket, request) -> FakeMember.fail(socket, request, "forbidden"));
         List<String> events = new CopyOnWriteArrayList<>();
-        SocketLink link = openedToBoth();
+        ReconnectingSocket link = openedToBoth();
         link.onEvent(
                 (event, data) -> events.add(event + data.getJsonArray("topics").encode()));
         JsonObject topics = new JsonObject().put("topics", new JsonArray().add("ring"));
@@ -547,11 +547,11 @@ final class SocketLinkIT {
             }
         });
         second.answer((socket, request) -> FakeMember.fail(socket, request, "lost"));
-        SocketLink link = openedToBoth();
+        ReconnectingSocket link = openedToBoth();
         JsonLink json = new JsonLink(link::call);
         link.onReconnect(json::reconnected);
         OwnContext context = new OwnContext(vertx, link.context(), link.context());
-        Lease lease = TestCluster.await(new LinkedLocks(context, json, "").acquire("a", LockOptions.defaults()));
+        Lease lease = TestCluster.await(new HolderLocks(context, json, "").acquire("a", LockOptions.defaults()));
 
         assertThat(TestCluster.await(lease.release().map("released"))).isEqualTo("released");
         assertThat(second.asked("lock.release")).hasSize(1);
@@ -568,7 +568,7 @@ final class SocketLinkIT {
 
     @Test
     void close_failsWhatIsUnderWay_saysGoodbyeAndIsRepeatable() {
-        SocketLink link = openedToBoth();
+        ReconnectingSocket link = openedToBoth();
         Future<JsonObject> call = link.call("lock.acquire", wait60());
         awaitAsked(first, 1);
         TestCluster.await(link.close());
@@ -612,7 +612,7 @@ final class SocketLinkIT {
      * Sends a request and listens on a context with its own threads, which end before the link can
      * tell it anything.
      */
-    private void callAndEnd(SocketLink link) {
+    private void callAndEnd(ReconnectingSocket link) {
         VerticleBase calling = new VerticleBase() {
             @Override
             public Future<?> start() {
@@ -631,7 +631,7 @@ final class SocketLinkIT {
 
     @Test
     void close_withACallerWhoseThreadsHaveEnded_answersTheOthersAndEnds() {
-        SocketLink link = openedToBoth();
+        ReconnectingSocket link = openedToBoth();
         callAndEnd(link);
         awaitAsked(first, 1);
         Future<JsonObject> living = link.call("lock.get", lock());
@@ -643,7 +643,7 @@ final class SocketLinkIT {
 
     @Test
     void event_withAListenerWhoseThreadsHaveEnded_isToldToTheOthers() {
-        SocketLink link = openedToBoth();
+        ReconnectingSocket link = openedToBoth();
         callAndEnd(link);
         Promise<String> heard = Promise.promise();
         link.onEvent((event, data) -> heard.tryComplete(event));

@@ -5,8 +5,8 @@ import dev.carabiner.AsyncLeaseSet;
 import dev.carabiner.LockOptions;
 import dev.carabiner.internal.holder.blocking.BlockedThreads;
 import dev.carabiner.internal.holder.lease.HolderContext;
+import dev.carabiner.internal.holder.scope.HolderLeaseSet;
 import dev.carabiner.internal.holder.scope.LeasedWork;
-import dev.carabiner.internal.holder.scope.LinkedLeaseSet;
 import dev.carabiner.internal.holder.scope.ScopedLocks;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,7 +22,7 @@ import java.util.function.Supplier;
  *
  * @param steps runs steps on the holder's context, and fails those that are pending at the close
  */
-public record LinkedAsyncLocks(
+public record HolderAsyncLocks(
         HolderContext context, ScopedLocks scoped, LeasedWork work, BlockedThreads steps, StageDelivery delivery) {
 
     public CompletionStage<AsyncLease> acquire(String name, LockOptions options) {
@@ -59,11 +59,11 @@ public record LinkedAsyncLocks(
         return new AsyncRequest<>(this, options, taker).begin(new ArrayList<>(names));
     }
 
-    private AsyncLease one(LinkedLeaseSet set, LockOptions options) {
+    private AsyncLease one(HolderLeaseSet set, LockOptions options) {
         return several(set, options).leases().get(0);
     }
 
-    private AsyncLeaseSet several(LinkedLeaseSet set, LockOptions options) {
+    private AsyncLeaseSet several(HolderLeaseSet set, LockOptions options) {
         return new AsyncHolding.Several(this, set, options.ttl());
     }
 
@@ -79,7 +79,7 @@ public record LinkedAsyncLocks(
     }
 
     /** The outcome of the work, after the release. Nothing but the end of the work begins that. */
-    private <T> CompletionStage<T> releaseAfter(CompletionStage<T> working, LinkedLeaseSet set, LockOptions options) {
+    private <T> CompletionStage<T> releaseAfter(CompletionStage<T> working, HolderLeaseSet set, LockOptions options) {
         CompletableFuture<T> outcome = new CompletableFuture<>();
         var unusedEnd = working.whenComplete((result, failure) -> {
             boolean heldToTheEnd = set.isHeld();

@@ -7,7 +7,7 @@ import dev.carabiner.ErrorCode;
 import dev.carabiner.Leader;
 import dev.carabiner.Leadership;
 import dev.carabiner.LockException;
-import dev.carabiner.internal.holder.LinkedLocks;
+import dev.carabiner.internal.holder.HolderLocks;
 import dev.carabiner.internal.holder.ManualHolder;
 import dev.carabiner.internal.holder.ScriptedLink;
 import io.vertx.core.Future;
@@ -19,10 +19,10 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Tests which candidate is elected, and who is told. */
-final class LinkedElectionTest {
+final class HolderElectionTest {
     private final ManualHolder time = new ManualHolder();
     private final ScriptedLink link = new ScriptedLink(time);
-    private final LinkedLocks locks = link.locks("here");
+    private final HolderLocks locks = link.locks("here");
     private final Election election = locks.election("chief");
     private final List<Optional<Leader>> told = new ArrayList<>();
 

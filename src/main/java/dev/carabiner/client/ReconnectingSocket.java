@@ -34,8 +34,8 @@ import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
 /** Sends calls over a connection, and retries the pending ones over each new socket. */
-final class SocketLink {
-    private static final System.Logger LOG = System.getLogger(SocketLink.class.getName());
+final class ReconnectingSocket {
+    private static final System.Logger LOG = System.getLogger(ReconnectingSocket.class.getName());
     private static final long TICK_INTERVAL_MILLIS = 200;
 
     /** How long a client connects in the background before it logs why it has no member. */
@@ -87,11 +87,11 @@ final class SocketLink {
     /** Written on the context of the link, read from any thread. */
     private volatile Optional<Address> member = Optional.empty();
 
-    SocketLink(Vertx vertx, ClientOptions options, RandomGenerator random) {
+    ReconnectingSocket(Vertx vertx, ClientOptions options, RandomGenerator random) {
         this(vertx, options, new Credentials(options, Optional.empty()), random);
     }
 
-    SocketLink(Vertx vertx, ClientOptions options, Credentials credentials, RandomGenerator random) {
+    ReconnectingSocket(Vertx vertx, ClientOptions options, Credentials credentials, RandomGenerator random) {
         this.vertx = vertx;
         this.options = options;
         this.credentials = credentials;
@@ -385,7 +385,8 @@ final class SocketLink {
 
         @Override
         public MemberSocket.Listener leaving(LeavingEvent event) {
-            return new DrainingSocket(calls, calls.drain(Set.copyOf(event.begun())), SocketLink.this::sendBacklog);
+            return new DrainingSocket(
+                    calls, calls.drain(Set.copyOf(event.begun())), ReconnectingSocket.this::sendBacklog);
         }
 
         @Override
@@ -398,7 +399,7 @@ final class SocketLink {
                             call.fail(unavailable(call.op() + " may or may not have been executed: " + closeReason)));
             if (closeReason.isTooBig()) {
                 // One call was too long, probably the longest. It would end the next socket too.
-                calls.removeLongest().ifPresent(SocketLink.this::refuseAsTooLong);
+                calls.removeLongest().ifPresent(ReconnectingSocket.this::refuseAsTooLong);
             }
         }
 

@@ -9,7 +9,7 @@ import dev.carabiner.ErrorCode;
 import dev.carabiner.Lease;
 import dev.carabiner.LockException;
 import dev.carabiner.LockOptions;
-import dev.carabiner.internal.holder.LinkedLocks;
+import dev.carabiner.internal.holder.HolderLocks;
 import dev.carabiner.internal.holder.ManualHolder;
 import dev.carabiner.internal.holder.ScriptedLink;
 import dev.carabiner.internal.holder.ScriptedLink.Asked;
@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Steps the holder, its couriers and the caller's executor by hand, to choose each interleaving. */
-final class LinkedAsyncLocksTest {
+final class HolderAsyncLocksTest {
     private static final LockOptions OPTIONS =
             LockOptions.defaults().withTtl(Duration.ofSeconds(30)).waitingFor(Duration.ofSeconds(60));
 
@@ -40,11 +40,11 @@ final class LinkedAsyncLocksTest {
 
     private final ManualHolder time = new ManualHolder();
     private final ScriptedLink link = new ScriptedLink(time);
-    private final LinkedLocks holder = link.locks("tester");
+    private final HolderLocks holder = link.locks("tester");
     private final Queue<Runnable> couriers = new ArrayDeque<>();
     private final Queue<Runnable> executor = new ArrayDeque<>();
     private final RejectedExecutionException refusal = new RejectedExecutionException("shut down");
-    private final LinkedAsyncLocks locks = holder.async(new StageDelivery(couriers::add, this::execute));
+    private final HolderAsyncLocks locks = holder.async(new StageDelivery(couriers::add, this::execute));
     private final CompletableFuture<String> work = new CompletableFuture<>();
     private final List<AsyncLease> workedUnder = new ArrayList<>();
     private boolean rejecting;

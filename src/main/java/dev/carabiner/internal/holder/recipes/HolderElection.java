@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** An election, implemented as the lock {@code election/NAME}: its holder is the leader. */
-public final class LinkedElection implements Election {
+public final class HolderElection implements Election {
     private final HolderContext context;
     private final LockLink link;
     private final ScopedLocks locks;
@@ -29,7 +29,7 @@ public final class LinkedElection implements Election {
     // Owned by the holder's context.
     private final Set<Acquisition> campaigns = new LinkedHashSet<>();
 
-    public LinkedElection(HolderContext context, LockLink link, ScopedLocks locks, LeaderWatches watches, String name) {
+    public HolderElection(HolderContext context, LockLink link, ScopedLocks locks, LeaderWatches watches, String name) {
         this.context = context;
         this.link = link;
         this.locks = locks;

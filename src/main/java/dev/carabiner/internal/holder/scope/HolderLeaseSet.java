@@ -4,8 +4,8 @@ import dev.carabiner.ErrorCode;
 import dev.carabiner.Lease;
 import dev.carabiner.LeaseSet;
 import dev.carabiner.internal.holder.lease.HolderContext;
+import dev.carabiner.internal.holder.lease.HolderLease;
 import dev.carabiner.internal.holder.lease.Holding;
-import dev.carabiner.internal.holder.lease.LinkedLease;
 import dev.carabiner.internal.holder.lease.ServiceErrors;
 import dev.carabiner.internal.protocol.BadRequests;
 import io.vertx.core.Future;
@@ -18,18 +18,18 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Leases that were acquired together. Each is renewed separately, and can be lost separately. */
-public final class LinkedLeaseSet implements LeaseSet, Holding {
+public final class HolderLeaseSet implements LeaseSet, Holding {
     private final HolderContext context;
-    private final List<LinkedLease> leases;
+    private final List<HolderLease> leases;
     private final Map<HolderContext.Caller, Future<Lease.Loss>> lostByCaller = new ConcurrentHashMap<>();
 
-    LinkedLeaseSet(HolderContext context, List<LinkedLease> leases) {
+    HolderLeaseSet(HolderContext context, List<HolderLease> leases) {
         this.context = context;
         this.leases = List.copyOf(leases);
     }
 
     @Override
-    public LinkedLease get(String name) {
+    public HolderLease get(String name) {
         return leases.stream()
                 .filter(lease -> lease.lock().equals(name))
                 .findFirst()
@@ -42,7 +42,7 @@ public final class LinkedLeaseSet implements LeaseSet, Holding {
         return List.copyOf(leases);
     }
 
-    public List<LinkedLease> linked() {
+    public List<HolderLease> linked() {
         return leases;
     }
 
@@ -64,10 +64,10 @@ public final class LinkedLeaseSet implements LeaseSet, Holding {
 
     @Override
     public Future<Lease.Loss> lostHere() {
-        return first(Promise.promise(), LinkedLease::lostHere);
+        return first(Promise.promise(), HolderLease::lostHere);
     }
 
-    private Future<Lease.Loss> first(Promise<Lease.Loss> first, Function<LinkedLease, Future<Lease.Loss>> loss) {
+    private Future<Lease.Loss> first(Promise<Lease.Loss> first, Function<HolderLease, Future<Lease.Loss>> loss) {
         leases.forEach(lease -> loss.apply(lease).onSuccess(first::tryComplete));
         return first.future();
     }
@@ -80,17 +80,17 @@ public final class LinkedLeaseSet implements LeaseSet, Holding {
     @Override
     public Future<Void> release() {
         Promise<Void> promise = context.promise();
-        context.run(() -> releaseHere().onComplete(promise), () -> releaseEach(LinkedLease::releaseAfterTheEnd)
+        context.run(() -> releaseHere().onComplete(promise), () -> releaseEach(HolderLease::releaseAfterTheEnd)
                 .onComplete(promise));
         return promise.future();
     }
 
     @Override
     public Future<Void> releaseHere() {
-        return releaseEach(LinkedLease::releaseHere);
+        return releaseEach(HolderLease::releaseHere);
     }
 
-    private Future<Void> releaseEach(Function<LinkedLease, Future<Void>> how) {
+    private Future<Void> releaseEach(Function<HolderLease, Future<Void>> how) {
         List<Future<Void>> releases = leases.stream().map(how).toList();
         // A loss matters more to the caller than any other failure.
         return Future.join(releases).<Void>mapEmpty().recover(failure -> releases.stream()
