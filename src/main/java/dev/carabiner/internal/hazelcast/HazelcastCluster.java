@@ -163,8 +163,8 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
         LateAdmission admission = new LateAdmission(vertx(), this, setup().settings());
         NodeInfo described =
                 setup().meshDiscovers() ? eventBus : admission.describe(MeshNodes.describe(eventBus, mesh().address()));
-        // The first call can get lost, as againAfter says. So can the migration of its partition, which
-        // then takes no call until that migration has timed out.
+        // Retry once. After a restart, other members may close the connection that carries this write
+        // (see againAfter). If that also interrupts a migration, its partition refuses writes for a while.
         tellNodeInfo(described)
                 .recover(failure -> isTransient(failure) ? tellNodeInfo(described) : Future.failedFuture(failure))
                 .compose(published -> admission.check())

@@ -407,10 +407,11 @@ public final class MemberService {
     }
 
     /**
-     * Carries out the first half of leaving: takes this member out of the ring, but not out of its
-     * register, and hands over all its shards. Completes when other members serve them, so that
-     * callers can be sent there; the last active member keeps them for its own holders. Fails with {@code unavailable} after 5 s at most, and at once
-     * without a majority of the Raft members. Later calls join the first one.
+     * Marks this member as leaving, so that it owns no keys, and hands over all its shards. The last
+     * active member keeps them for its own holders. Later calls get the result of the first.
+     *
+     * @return completes when other members serve the shards; fails with {@code unavailable} after
+     *     5 s, or at once without a quorum
      */
     public Future<Void> handOver() {
         if (leaving.compareAndSet(false, true)) {

@@ -18,17 +18,9 @@ public final class LockFailures {
 
     private LockFailures() {}
 
-    /** The error for a request that members of the previous release would not understand. */
-    public static OperationFailure needsFormat(String what, int needed, int written) {
-        return new OperationFailure(
-                ErrorCode.UNAVAILABLE,
-                what + ": the cluster writes format " + written + " (expected: " + needed
-                        + ", to which it changes once all members are upgraded)",
-                JsonObject.of(FORMAT, written));
-    }
-
     /**
-     * Whether an error is one of {@link #needsFormat}: the member is healthy, and has done nothing.
+     * Whether an older release refused a request that its cluster's format does not have. The
+     * member is healthy, and has done nothing.
      */
     public static boolean isFormatTooOld(OperationFailure failure) {
         return failure.details().containsKey(FORMAT);

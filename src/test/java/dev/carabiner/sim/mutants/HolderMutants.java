@@ -108,7 +108,7 @@ final class HolderMutants {
             Mutant.of(
                     "holder cancels no wait",
                     "A cancel withdraws the wait at the service.",
-                    edit(ACQUISITION, "if (!over) { unknown = lastAttempt > 0;", "if (!over) {")),
+                    edit(ACQUISITION, "phase = lastAttempt > 0 ? Phase.IN_DOUBT : Phase.REQUESTING;", "")),
             Mutant.of(
                     "holder keeps a grant that crossed its cancel",
                     "A cancel releases what has been granted meanwhile.",

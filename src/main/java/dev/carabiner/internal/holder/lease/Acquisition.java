@@ -28,7 +28,7 @@ import java.util.function.Consumer;
  * unknown, the holder retries under the same lease id, with the effect of one request. If the
  * acquire fails, and a wait or lease may remain at the service, the holder cancels it.
  *
- * <p>It ends in {@link #deliver} or {@link #fail}, which both set {@link #over}. {@link #outcome}
+ * <p>It ends in {@link #deliver} or {@link #fail}, as {@link Phase#OVER}. {@link #outcome}
  * then completes, after the first attempt to cancel if there is one, and that completes
  * {@link #caller}. {@link #settled} completes last, when nothing can remain at the service.
  */
@@ -36,6 +36,15 @@ import java.util.function.Consumer;
 public final class Acquisition implements LockRequest {
     /** How long the holder retries even if the wait is shorter. A failover takes less time. */
     static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(2);
+
+    private enum Phase {
+        /** No attempt under this lease id has ended with an unknown outcome. */
+        REQUESTING,
+        /** The service may have a wait or lease under this lease id, so a failure needs a cancel. */
+        IN_DOUBT,
+        /** The lease is delivered, or the acquire has failed. A grant that arrives now is released. */
+        OVER
+    }
 
     private final HolderContext context;
     private final LockLink link;
@@ -55,10 +64,8 @@ public final class Acquisition implements LockRequest {
     private LeaseRequest request;
     /** Counts the attempts: only the failure of the last one decides. */
     private int lastAttempt;
-    /** Whether the outcome of a request under this lease id is unknown. */
-    private boolean unknown;
 
-    private boolean over;
+    private Phase phase = Phase.REQUESTING;
     private Consumer<LockException> cancelListener = why -> {};
     private Optional<Timers.Timer> timer = Optional.empty();
     private Optional<Timers.Timer> outageTimer = Optional.empty();
@@ -138,7 +145,7 @@ public final class Acquisition implements LockRequest {
     public void begin(Map<String, Acquisition> pending, Consumer<HolderLease> registrar) {
         byLeaseId = pending;
         flow.start(() -> {
-            if (!over) {
+            if (phase != Phase.OVER) {
                 sendFirst(registrar);
             }
         });
@@ -186,7 +193,7 @@ public final class Acquisition implements LockRequest {
     private void drawLeaseId() {
         request = AcquireArgs.request(lock, context.newLeaseId(), options, link.subject());
         byLeaseId.put(request.key().leaseId().value(), this);
-        unknown = false;
+        phase = Phase.REQUESTING;
     }
 
     private void forgetLeaseId() {
@@ -219,12 +226,12 @@ public final class Acquisition implements LockRequest {
         if (left.compareTo(wait) > 0) {
             sendAfter(maxWait.prolongDelay(wait));
         }
-        // At least 1 in a retry after the end of the wait: with 0 it would be another request.
+        // A retry after the end of the wait still waits 1 ms, because 0 would turn it into a try.
         link.acquire(request, options.waiting().isZero() ? 0 : Math.max(1, wait.toMillis()), options.holding())
                 .onComplete(response -> context.run(() -> {
                     if (response.succeeded()) {
                         granted(sentKey, sentNanos, response.result());
-                    } else if (attempt == lastAttempt && !over) {
+                    } else if (attempt == lastAttempt && phase != Phase.OVER) {
                         refused(response.cause(), wait);
                     }
                 }));
@@ -236,7 +243,7 @@ public final class Acquisition implements LockRequest {
         if (granted.equals(request.key()) && delivered != null && delivered.token() == token.value()) {
             return; // The grant of a retry counts as a renewal; the caller has the lease.
         }
-        if (over || !granted.equals(request.key())) {
+        if (phase == Phase.OVER || !granted.equals(request.key())) {
             // The acquire is over, or continues under another lease id, so the caller will never
             // use this lease. Release it, even if it may have ended already.
             RetriedRelease unused = RetriedRelease.release(
@@ -262,7 +269,7 @@ public final class Acquisition implements LockRequest {
     }
 
     private void deliver(HolderLease.Terms terms) {
-        over = true;
+        phase = Phase.OVER;
         Optional<RenewalSchedule> renewals = options.renewing() ? Optional.of(flow.renewals()) : Optional.empty();
         outcome.complete(new HolderLease(context, link, request.key(), terms, renewals));
         settled.complete();
@@ -277,7 +284,7 @@ public final class Acquisition implements LockRequest {
         LeaseKey sentKey = request.key();
         link.renew(sentKey, token)
                 .onComplete(response -> context.run(() -> {
-                    if (over || !sentKey.equals(request.key())) {
+                    if (phase == Phase.OVER || !sentKey.equals(request.key())) {
                         return;
                     }
                     if (response.succeeded()) {
@@ -302,7 +309,7 @@ public final class Acquisition implements LockRequest {
         if (context.nanoTime() - giveUpNanos < 0) {
             replaceTimer(context.after(backoff.next(), () -> renewBeforeDelivery(token, giveUpNanos)));
         } else {
-            unknown = true;
+            phase = Phase.IN_DOUBT;
             fail(otherwise);
         }
     }
@@ -316,7 +323,7 @@ public final class Acquisition implements LockRequest {
 
     /** The service reports that the lease was granted and lost before the grant arrived here. */
     public void onLost() {
-        if (!over) {
+        if (phase != Phase.OVER) {
             lastAttempt++;
             cancelTimer();
             lapsed();
@@ -326,13 +333,15 @@ public final class Acquisition implements LockRequest {
     private void refused(Throwable failure, Duration wait) {
         ErrorCode code = ServiceErrors.code(failure);
         // The link may have sent the request to another member before, which granted it.
-        unknown |= ServiceErrors.isRetried(failure);
+        if (ServiceErrors.isRetried(failure)) {
+            phase = Phase.IN_DOUBT;
+        }
         boolean waiting = context.nanoTime() - deadlineNanos < 0;
         Optional<Duration> retryAfter = LockFailures.retryAfter(failure);
         if (request.otherLimits() && failure instanceof OperationFailure error && LockFailures.isFormatTooOld(error)) {
             fail(ServiceErrors.forCaller(failure)); // Retries would hide the need to upgrade.
         } else if (code == ErrorCode.UNAVAILABLE) {
-            unknown = true;
+            phase = Phase.IN_DOUBT;
             retryOrFail(ServiceErrors.forCaller(failure));
         } else if (code == ErrorCode.LOST) {
             lapsed();
@@ -376,17 +385,18 @@ public final class Acquisition implements LockRequest {
 
     /** Gives up the acquire, unless it has ended. */
     public void giveUp(LockException why) {
-        if (!over) {
-            unknown = lastAttempt > 0;
+        if (phase != Phase.OVER) {
+            phase = lastAttempt > 0 ? Phase.IN_DOUBT : Phase.REQUESTING;
             fail(why);
         }
     }
 
     public void fail(LockException why) {
         assert context.isCurrent() : "not on the holder's context";
-        over = true;
+        boolean inDoubt = phase == Phase.IN_DOUBT;
+        phase = Phase.OVER;
         cancelTimer();
-        if (unknown) {
+        if (inDoubt) {
             // The caller gets the failure after the first attempt to cancel. If that has no
             // response, the holder retries the cancel for as long as a lease of this request could
             // live.

@@ -390,7 +390,7 @@ public final class LockCoordinator {
         } else if (reply instanceof LockReply.Refused refused) {
             onRefused(entry, refused);
         } else {
-            throw new IllegalStateException("an answer to another question: " + reply);
+            throw new IllegalStateException("reply: " + reply + " (expected: one to an acquire)");
         }
     }
 

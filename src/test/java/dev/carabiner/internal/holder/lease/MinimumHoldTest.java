@@ -8,12 +8,12 @@ import dev.carabiner.Lease;
 import dev.carabiner.LockException;
 import dev.carabiner.LockOptions;
 import dev.carabiner.LockRequest;
+import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.holder.HolderLocks;
 import dev.carabiner.internal.holder.ManualHolder;
 import dev.carabiner.internal.holder.ScriptedLink;
 import dev.carabiner.internal.holder.ScriptedLink.Asked;
 import dev.carabiner.internal.holder.TestVerticle;
-import dev.carabiner.internal.protocol.LockFailures;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
@@ -113,7 +113,7 @@ final class MinimumHoldTest {
         HolderLease lease = (HolderLease) acquired(LockOptions.defaults());
 
         var unused = lease.downgrade();
-        link.take("lock.downgrade").answer().fail(LockFailures.needsFormat("lock.downgrade", 4, 3));
+        link.take("lock.downgrade").answer().fail(formatTooOld());
         time.settle();
         assertThat(lease.isDowngraded()).isFalse();
 
@@ -161,7 +161,7 @@ final class MinimumHoldTest {
         Future<Void> released =
                 acquired(OPTIONS.heldAtLeast(Duration.ofSeconds(2))).release();
 
-        releaseWithAfter(2_000).answer().fail(LockFailures.needsFormat("after", 4, 3));
+        releaseWithAfter(2_000).answer().fail(formatTooOld());
 
         time.passMillis(60_000);
         assertThat(released.succeeded()).isTrue();
@@ -215,5 +215,9 @@ final class MinimumHoldTest {
         link.fail(link.take("lock.downgrade"), ErrorCode.LOST);
         assertThat(((LockException) late.cause()).code()).isEqualTo("lost");
         assertThat(lease.lost().result()).isEqualTo(Lease.Loss.GONE);
+    }
+
+    private static OperationFailure formatTooOld() {
+        return new OperationFailure(ErrorCode.UNAVAILABLE, "the cluster writes format 3", JsonObject.of("format", 3));
     }
 }
