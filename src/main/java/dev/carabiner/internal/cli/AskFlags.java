@@ -31,7 +31,7 @@ final class AskFlags {
         return new ConnectedCommand(terminal, client).run(work);
     }
 
-    /** Sends a request, and shows the answer in the form that the user chose. */
+    /** Sends a request, and shows the response in the form that the user chose. */
     int ask(Terminal terminal, String op, JsonObject args, Shown people) throws InterruptedException {
         return run(terminal, connected -> {
             show(terminal, ConnectedCommand.result(connected.call(op, args)), people);
@@ -39,18 +39,18 @@ final class AskFlags {
         });
     }
 
-    void show(Terminal terminal, JsonObject answer, Shown people) {
+    void show(Terminal terminal, JsonObject response, Shown people) {
         if (json) {
-            terminal.out().printJson(answer.encode());
+            terminal.out().printJson(response.encode());
         } else {
-            people.show(answer);
+            people.show(response);
         }
         terminal.out().flush();
     }
 
-    /** Shows an answer to people. */
+    /** Shows a response to people. */
     @FunctionalInterface
     interface Shown {
-        void show(JsonObject answer);
+        void show(JsonObject response);
     }
 }

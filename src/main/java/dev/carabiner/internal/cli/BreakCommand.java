@@ -61,8 +61,8 @@ final class BreakCommand implements Callable<Integer> {
         return flags.ask(terminal, "lock.break", args, this::print);
     }
 
-    private void print(JsonObject answer) {
-        JsonArray broken = answer.getJsonArray("broken");
+    private void print(JsonObject response) {
+        JsonArray broken = response.getJsonArray("broken");
         terminal.out().println("broken " + broken.size() + " of " + TextTable.printable(name));
         for (int i = 0; i < broken.size(); i++) {
             JsonObject lease = broken.getJsonObject(i);

@@ -57,8 +57,8 @@ final class ClusterCommand implements Callable<Integer> {
         if (survivor.isPresent()) {
             JsonObject args = new JsonObject().put("member", survivor.get());
             reason.ifPresent(text -> args.put("reason", text));
-            return flags.ask(terminal, "cluster.beginAnew", args, answer -> terminal.out()
-                    .println("begun anew as group " + TextTable.printable(answer.getString("group"))));
+            return flags.ask(terminal, "cluster.beginAnew", args, response -> terminal.out()
+                    .println("begun anew as group " + TextTable.printable(response.getString("group"))));
         }
         return flags.ask(terminal, "cluster.get", new JsonObject(), this::show);
     }

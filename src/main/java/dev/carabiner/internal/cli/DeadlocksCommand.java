@@ -34,11 +34,11 @@ final class DeadlocksCommand implements Callable<Integer> {
         return flags.ask(terminal, Op.LOCK_DEADLOCKS.label(), new JsonObject(), this::show);
     }
 
-    private void show(JsonObject answer) {
-        if (answer.getJsonArray("deadlocks").isEmpty()) {
+    private void show(JsonObject response) {
+        if (response.getJsonArray("deadlocks").isEmpty()) {
             terminal.out().println("No deadlock is known.");
         }
-        Documents.each(answer, "deadlocks").forEach(deadlock -> {
+        Documents.each(response, "deadlocks").forEach(deadlock -> {
             TextTable table = new TextTable("WAITER", "WAITS FOR", "MODE", "WAITED", "HELD BY");
             Documents.each(deadlock, "waits")
                     .forEach(wait -> table.add(
@@ -53,7 +53,7 @@ final class DeadlocksCommand implements Callable<Integer> {
                     .forEach(command -> terminal.out().println("  " + TextTable.printable(command.toString())));
             terminal.out().println();
         });
-        answer.getJsonArray("silent").forEach(member -> terminal.out()
+        response.getJsonArray("silent").forEach(member -> terminal.out()
                 .println("May be incomplete: the member " + TextTable.printable(member.toString())
                         + " did not respond."));
     }

@@ -5,7 +5,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** Reads fields of answers for several commands. */
+/** Reads fields of responses for several commands. */
 final class Documents {
     private static final double MILLIS = 1_000;
 

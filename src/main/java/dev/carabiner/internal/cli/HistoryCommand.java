@@ -44,9 +44,9 @@ final class HistoryCommand implements Callable<Integer> {
         return flags.ask(terminal, Op.LOCK_HISTORY.label(), JsonObject.of("lock", name, "count", count), this::show);
     }
 
-    private void show(JsonObject answer) {
+    private void show(JsonObject response) {
         TextTable table = new TextTable("ACQUIRED", "ENDED", "END", "MODE", "TOKEN", "HOLDER");
-        Documents.each(answer, "leases")
+        Documents.each(response, "leases")
                 .forEach(lease -> table.add(
                         lease.getString("acquiredAt"),
                         lease.getString("endedAt"),
@@ -55,10 +55,10 @@ final class HistoryCommand implements Callable<Integer> {
                         lease.getValue("token").toString(),
                         Documents.holder(lease)));
         table.print(terminal.out());
-        Documents.each(answer, "leases")
+        Documents.each(response, "leases")
                 .filter(lease -> lease.containsKey("broken"))
                 .forEach(lease -> terminal.out().println(TextTable.printable(whoBroke(lease))));
-        Documents.each(answer, "incomplete").forEach(gap -> terminal.out()
+        Documents.each(response, "incomplete").forEach(gap -> terminal.out()
                 .println("May be incomplete" + (gap.containsKey("until") ? " until " + gap.getString("until") : "")
                         + ": " + TextTable.printable(gap.getString("message")) + "."));
     }

@@ -68,9 +68,9 @@ final class LocksCommand implements Callable<Integer> {
         return new JsonObject().put("locks", all);
     }
 
-    private void show(JsonObject answer) {
+    private void show(JsonObject response) {
         TextTable table = new TextTable("LOCK", "MODE", "HOLDER", "REMAINING", "TOKEN", "WAITING", "OWNER");
-        Documents.each(answer, "locks").forEach(lock -> {
+        Documents.each(response, "locks").forEach(lock -> {
             Documents.each(lock, "holders")
                     .forEach(holder -> table.add(
                             lock.getString("lock"),

@@ -32,15 +32,15 @@ final class MembersCommand implements Callable<Integer> {
             JsonArray voters = ConnectedCommand.result(client.call("cluster.get", new JsonObject()))
                     .getJsonObject("raft")
                     .getJsonArray("voters");
-            flags.show(terminal, members, answer -> show(answer, voters));
+            flags.show(terminal, members, response -> show(response, voters));
             return ExitStatus.OK;
         });
     }
 
-    private void show(JsonObject answer, JsonArray voters) {
+    private void show(JsonObject response, JsonArray voters) {
         TextTable table =
                 new TextTable("NAME", "STATE", "ZONE", "WEIGHT", "HTTP", "CLUSTER", "JOINED", "RELEASE", "VOTES");
-        Documents.each(answer, "members")
+        Documents.each(response, "members")
                 .forEach(member -> table.add(
                         member.getString("name"),
                         member.getString("state"),

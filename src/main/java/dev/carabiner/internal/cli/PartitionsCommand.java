@@ -90,13 +90,13 @@ final class PartitionsCommand implements Callable<Integer> {
         return new JsonArray(numbers.stream().boxed().toList());
     }
 
-    private void show(JsonObject answer) {
-        if (answer.getJsonArray("groups").isEmpty()) {
+    private void show(JsonObject response) {
+        if (response.getJsonArray("groups").isEmpty()) {
             terminal.out().println("No participants, so nothing runs.");
             return;
         }
         TextTable table = new TextTable("NAME", "HOLDER", "SHARE", "PARTITIONS");
-        Documents.each(answer, "groups").forEach(group -> {
+        Documents.each(response, "groups").forEach(group -> {
             BiConsumer<String, JsonArray> row = (holder, numbers) -> table.add(
                     group.getString("name"),
                     holder,

@@ -75,8 +75,8 @@ final class RequestCommand implements Callable<Integer> {
         JsonObject args = JsonObject.of("entity", entity, "key", key, "message", json(), "wait", maxWait.toMillis());
         return flags.run(terminal, client -> {
             try {
-                JsonObject answer = ConnectedCommand.result(client.call(Op.ENTITY_REQUEST.label(), args));
-                flags.show(terminal, answer, shown -> terminal.out().printJson(Json.encode(shown.getValue("reply"))));
+                JsonObject response = ConnectedCommand.result(client.call(Op.ENTITY_REQUEST.label(), args));
+                flags.show(terminal, response, shown -> terminal.out().printJson(Json.encode(shown.getValue("reply"))));
                 return ExitStatus.OK;
             } catch (ExecutionException failure) {
                 if (!ConnectedCommand.code(failure).equals(Optional.of(ErrorCode.INTERNAL.label()))) {

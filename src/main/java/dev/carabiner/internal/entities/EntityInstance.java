@@ -240,7 +240,7 @@ final class EntityInstance {
 
     private void failLoad(Future<Entity> loading) {
         if (EntityFailures.isRefusal(loading.cause())) {
-            takeOut(EntityMessage.class, all -> true).forEach(message -> message.answer(loading));
+            takeOut(EntityMessage.class, all -> true).forEach(message -> message.respond(loading));
         } else {
             Object cause = loading.failed() ? loading.cause() : "the factory gave null (expected: an Entity)";
             warn("an entity did not load", loading.cause());
@@ -261,7 +261,7 @@ final class EntityInstance {
             partition.checkLease();
             if (handling != null) {
                 handling = null;
-                message.answer(outcome);
+                message.respond(outcome);
             }
         });
     }

@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 
 /** A message at its host, which answers or refuses it once. A port. */
 public non-sealed interface EntityMessage extends Mail {
-    /** Why the sender gets no answer of the entity. */
+    /** Why the sender gets no response of the entity. */
     enum Failure {
         /** Not delivered. The sender looks for the key's host, and sends the message there. */
         MOVED,
@@ -35,7 +35,7 @@ public non-sealed interface EntityMessage extends Mail {
     /** Calls the entity, on the context of its step. Never throws. */
     Future<Object> deliverTo(Entity entity);
 
-    void answer(AsyncResult<?> outcome);
+    void respond(AsyncResult<?> outcome);
 
     void fail(Failure how, String why);
 }

@@ -87,7 +87,7 @@ final class EntityRoutes {
         if (asking.add(memberId)) {
             ports.openings()
                     .apply(memberId)
-                    .onComplete(answer -> asking.remove(memberId))
+                    .onComplete(response -> asking.remove(memberId))
                     .onSuccess(open -> learn(memberId, open));
         }
     }

@@ -62,7 +62,7 @@ public record AdmittedRequest(
                 .map(host -> (client.secure() ? "https://" : "http://") + host);
     }
 
-    /** Sets what to do if the client disconnects before it has its answer. */
+    /** Sets what to do if the client disconnects before it has its response. */
     public void whenGone(Runnable action) {
         // The response has room for one handler only, and the router needs it.
         context.addEndHandler(over -> {

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 
 /**
  * Bounds the number of open connections. A few connections beyond the bound are accepted only to
- * answer that there are too many; any further ones are closed without an answer.
+ * answer that there are too many; any further ones are closed without a response.
  *
  * <p>A connection without a request in progress is closed after {@value #IDLE_TIMEOUT_SECONDS} s. A
  * new connection is closed if its first request has not arrived with all its headers after
@@ -27,10 +27,10 @@ public final class ConnectionLimiter {
     private static final long IDLE_TIMEOUT_SECONDS = 75;
     private static final long FIRST_REQUEST_TIMEOUT_SECONDS = 20;
     private static final long LAST_REQUEST_TIMEOUT_SECONDS = 1;
-    /** How many connections beyond the bound get an answer. */
+    /** How many connections beyond the bound get a response. */
     private static final int REFUSAL_LIMIT = 64;
 
-    /** How long a closing connection may take to deliver its last answers. */
+    /** How long a closing connection may take to deliver its last responses. */
     private static final long CLOSE_TIMEOUT_SECONDS = 5;
 
     private final int bound;
@@ -66,7 +66,7 @@ public final class ConnectionLimiter {
 
         private boolean isIdleAt(long nowNanos) {
             // Wait a moment after the last request: closing while its body still arrives would lose
-            // the answer.
+            // the response.
             long timeout = TimeUnit.SECONDS.toNanos(
                     last ? LAST_REQUEST_TIMEOUT_SECONDS : asked ? IDLE_TIMEOUT_SECONDS : FIRST_REQUEST_TIMEOUT_SECONDS);
             return !upgraded && inFlight == 0 && nowNanos - idleSinceNanos > timeout;

@@ -12,11 +12,11 @@ import io.vertx.core.json.JsonObject;
 import java.util.Map;
 
 /**
- * One HTTP request and its one answer. Answering twice, or after the client has disconnected,
+ * One HTTP request and its one response. Answering twice, or after the client has disconnected,
  * does nothing.
  *
  * @param query the decoded query parameters
- * @param budget counts the answer until it is sent
+ * @param budget counts the response until it is sent
  */
 public record Exchange(HttpServerRequest request, Map<String, String> query, ResponseBudget budget) {
     /** The id of this request in logs. */
@@ -24,7 +24,7 @@ public record Exchange(HttpServerRequest request, Map<String, String> query, Res
         return new RequestId(request.response().headers().get(RequestIds.HEADER));
     }
 
-    /** Gives the request its id. Call this first, so that every answer carries the id. */
+    /** Gives the request its id. Call this first, so that every response carries the id. */
     public static void name(HttpServerRequest request, RequestIds ids) {
         request.response()
                 .putHeader(
@@ -32,11 +32,11 @@ public record Exchange(HttpServerRequest request, Map<String, String> query, Res
                         ids.of(request.getHeader(RequestIds.HEADER)).text());
     }
 
-    public void answer(JsonObject result) {
-        answer(200, result);
+    public void respond(JsonObject result) {
+        respond(200, result);
     }
 
-    public void answer(int status, JsonObject body) {
+    public void respond(int status, JsonObject body) {
         HttpServerResponse response = request.response();
         if (response.ended() || response.closed()) {
             return;
@@ -64,13 +64,13 @@ public record Exchange(HttpServerRequest request, Map<String, String> query, Res
         end(bytes);
     }
 
-    /** Answers with a result that the client may cache, and revalidate by its tag. */
-    public void answerRevalidated(JsonObject result) {
-        answer(Representation.of(Buffer.buffer(encoded(result)), "application/json", Representation.REVALIDATED));
+    /** Responds with a result that the client may cache, and revalidate by its tag. */
+    public void respondRevalidated(JsonObject result) {
+        respond(Representation.of(Buffer.buffer(encoded(result)), "application/json", Representation.REVALIDATED));
     }
 
-    /** Answers with this content, or with 304 if the client already has it. */
-    public void answer(Representation content) {
+    /** Responds with this content, or with 304 if the client already has it. */
+    public void respond(Representation content) {
         HttpServerResponse response = request.response();
         if (response.ended() || response.closed()) {
             return;
@@ -98,10 +98,10 @@ public record Exchange(HttpServerRequest request, Map<String, String> query, Res
         end(Buffer.buffer());
     }
 
-    /** Answers with the error, in the form of the error table. */
+    /** Responds with the error, in the form of the error table. */
     public void fail(Throwable cause) {
         OperationFailure failure = Failures.shown(request.method() + " " + request.path(), cause);
-        answer(failure.code().status(), new JsonObject().put("error", failure.toJson()));
+        respond(failure.code().status(), new JsonObject().put("error", failure.toJson()));
     }
 
     /** The delay in whole seconds: 1 unless the failure gives another. */
@@ -117,7 +117,7 @@ public record Exchange(HttpServerRequest request, Map<String, String> query, Res
                 : "1";
     }
 
-    /** Answers OPTIONS. */
+    /** Responds to OPTIONS. */
     public void allow(String methods) {
         request.response().putHeader("Allow", methods);
         end(204);
@@ -134,7 +134,7 @@ public record Exchange(HttpServerRequest request, Map<String, String> query, Res
         try {
             return OwnJson.text(body);
         } catch (RuntimeException bug) {
-            // The result contains a value that is not JSON. Without this answer the client would
+            // The result contains a value that is not JSON. Without this response the client would
             // wait forever.
             return OwnJson.text(new JsonObject()
                     .put(

@@ -23,7 +23,7 @@ public final class RawRoute {
     @FunctionalInterface
     public interface Handler {
         /**
-         * Answers the request, now or later. A failure that it throws is answered as well.
+         * Responds to the request, now or later. A failure that it throws is answered as well.
          *
          * @param names the values of the named path segments, decoded
          */

@@ -6,7 +6,7 @@ import java.util.List;
 /** Checks whether this member can serve now: it is in the ring and able to commit. */
 @FunctionalInterface
 public interface Readiness {
-    /** Runs the check. A failure, or no answer within two seconds, counts as not ready. */
+    /** Runs the check. A failure, or no response within two seconds, counts as not ready. */
     Future<Verdict> check();
 
     /**

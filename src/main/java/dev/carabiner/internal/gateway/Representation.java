@@ -9,10 +9,10 @@ import java.util.Base64;
 import java.util.stream.Stream;
 
 /**
- * An answer that the client may cache, and fetch again only if it has changed.
+ * A response that the client may cache, and fetch again only if it has changed.
  *
  * @param tag the {@code ETag}, quotes included. It identifies exactly these bytes, and is the same
- *     at every member that answers with the same bytes.
+ *     at every member that responds with the same bytes.
  * @param caching the value of {@code Cache-Control}
  */
 public record Representation(Buffer bytes, String type, String tag, String caching) {

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>No duplicate names in an object: a proxy that checked the message first may have read the
  *       other value.
  *   <li>No nesting beyond what any request needs.
- *   <li>No number too large for a double, because it would have no JSON form in an answer.
+ *   <li>No number too large for a double, because it would have no JSON form in a response.
  * </ul>
  */
 public final class StrictJson {

@@ -19,13 +19,13 @@
  *   <li>Only a caller that {@link RequestAuthenticator} has identified may ask for an operation.
  *       The probes of {@code /health}, the contract and the files of the dashboard are open to all.
  *       The caller's rights are checked behind the gateway.
- *   <li>Every answer to a failed request has the one form of the error table, and no answer carries
+ *   <li>Every response to a failed request has the one form of the error table, and no response carries
  *       a stack trace. Anything but an {@code OperationFailure} is a bug: it is logged once and
  *       answered with {@code internal}.
  *   <li>Every call goes through {@link ObservedOperations}, which times, counts and logs it.
  *   <li>Everything that a peer can make grow is bounded: connections, bodies, frames, requests in
  *       flight, and the queue for a peer that does not read. All those queues share one
- *       {@link ResponseBudget}, so every HTTP answer ends through its {@link Exchange}.
+ *       {@link ResponseBudget}, so every HTTP response ends through its {@link Exchange}.
  *   <li>A gateway slows down a peer that asks too much where it can (it queues the requests of
  *       a socket, and then stops reading), and refuses its requests where it cannot.
  *   <li>One context owns the state of each request and of each socket: that of the server which has

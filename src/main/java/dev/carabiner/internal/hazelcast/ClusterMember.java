@@ -78,7 +78,7 @@ public final class ClusterMember {
         return VertxRegisters.open(manager.vertx(), registers());
     }
 
-    /** Completes once the registers answer. Until then {@link #raftStatus} says what is missing. */
+    /** Completes once the registers respond. Until then {@link #raftStatus} says what is missing. */
     public Future<Void> registersReady() {
         Promise<Void> ready = Contexts.promise(manager.vertx());
         registers().ready().onComplete(ready);

@@ -17,7 +17,7 @@ import java.util.concurrent.TimeoutException;
 /**
  * Tells Hazelcast where other members are, as they have announced over the mesh. Hazelcast asks
  * when it joins, and again every two seconds to see whether there is another cluster to merge with.
- * The first answer waits until it is clear which member starts the cluster ({@link SeedChoice}).
+ * The first response waits until it is clear which member starts the cluster ({@link SeedChoice}).
  */
 final class MeshDiscovery extends TcpIpConfig {
     private static final Logger LOG = System.getLogger(MeshDiscovery.class.getName());
@@ -25,7 +25,7 @@ final class MeshDiscovery extends TcpIpConfig {
     /** How long a member waits for another one that starts the cluster. */
     private static final Duration CHOICE_TIMEOUT = Duration.ofSeconds(20);
 
-    private static final long ANSWER_TIMEOUT_SECONDS = 5;
+    private static final long RESPONSE_TIMEOUT_SECONDS = 5;
     private static final long POLL_INTERVAL_MILLIS = 20;
 
     private final Vertx vertx;
@@ -51,12 +51,12 @@ final class MeshDiscovery extends TcpIpConfig {
     /** Called by Hazelcast, on threads that may wait. */
     @Override
     public List<String> getMembers() {
-        CompletableFuture<List<String>> answer = new CompletableFuture<>();
+        CompletableFuture<List<String>> response = new CompletableFuture<>();
         long bound = System.nanoTime() + CHOICE_TIMEOUT.toNanos();
         mesh.context()
-                .runOnContext(now -> addresses(bound).onComplete(answer::complete, answer::completeExceptionally));
+                .runOnContext(now -> addresses(bound).onComplete(response::complete, response::completeExceptionally));
         try {
-            return answer.get(CHOICE_TIMEOUT.toSeconds() + ANSWER_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            return response.get(CHOICE_TIMEOUT.toSeconds() + RESPONSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             return List.of();

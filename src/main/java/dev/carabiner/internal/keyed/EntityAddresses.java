@@ -13,7 +13,7 @@ final class EntityAddresses {
         return "carabiner.entities.open/" + name;
     }
 
-    /** Answers with the numbers of instances and of waiting messages. */
+    /** Responds with the numbers of instances and of waiting messages. */
     static String forLevels(String name) {
         return "carabiner.entities.levels/" + name;
     }

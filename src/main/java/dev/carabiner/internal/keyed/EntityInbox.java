@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Brings the messages for the entities of one name to the context of their host, and the answers back. */
+/** Brings the messages for the entities of one name to the context of their host, and the responses back. */
 final class EntityInbox {
     /** The failure code of a message that was not delivered, and that its sender must not send again. */
     static final int REFUSED = -ErrorCode.TOO_MANY.status();
@@ -45,7 +45,7 @@ final class EntityInbox {
 
     /** A message that was read. */
     interface Call {
-        /** Lets the entity handle the message. It may also answer through {@code answerable}. */
+        /** Lets the entity handle the message. It may also respond through {@code answerable}. */
         Future<?> deliverTo(Entity entity, KeyedDelivery answerable);
     }
 
@@ -68,7 +68,7 @@ final class EntityInbox {
                 context,
                 () -> {
                     if (delivery.envelope().asksForOpenings()) {
-                        message.answer(
+                        message.respond(
                                 Future.succeededFuture(openingsFor(delivery).toBuffer()));
                     } else {
                         message.readAndOffer();
@@ -82,7 +82,7 @@ final class EntityInbox {
         return question.key().equals(ALL_OPENINGS) ? all : all.unrestricted();
     }
 
-    /** Holds back what the entity answers through its message, until the host has checked the lease. */
+    /** Holds back what the entity responds through its message, until the host has checked the lease. */
     private final class Arrived implements EntityMessage, ReturnPath {
         private KeyedDelivery delivery;
         private @Nullable Call call;
@@ -153,7 +153,7 @@ final class EntityInbox {
         }
 
         @Override
-        public void answer(AsyncResult<?> outcome) {
+        public void respond(AsyncResult<?> outcome) {
             unanswered.free(delivery.key(), delivery.content().bytes());
             Runnable explicit = answered.get();
             try {

@@ -135,7 +135,7 @@ public final class EntityMessaging implements Entities {
                 frees.push(member.listen(at, new EntityInbox(member, at, context, host, reader)::offer));
         listen.accept(address, ofMembers);
         ofClients.ifPresent(reader -> listen.accept(EntityAddresses.forClients(name), reader));
-        frees.push(member.listen(EntityAddresses.forLevels(name), levels::answer));
+        frees.push(member.listen(EntityAddresses.forLevels(name), levels::respond));
 
         frees.push(messaging.everySecond(host::reportIfBlocked));
         Runnable freeAddress = () -> frees.forEach(Runnable::run);
@@ -168,12 +168,12 @@ public final class EntityMessaging implements Entities {
          *
          * @param own that step, if the context of the caller tells it
          */
-        Future<Void> closeFor(Optional<Step> own, Promise<Void> answer) {
-            close().onComplete(over -> answer.tryComplete());
+        Future<Void> closeFor(Optional<Step> own, Promise<Void> response) {
+            close().onComplete(over -> response.tryComplete());
             Duration timeout = own.isPresent() ? HandlerCalls.OWN_CALL_TIMEOUT : TroubleLog.HUNG_TIMEOUT;
             Runnable check = () -> {
                 if (own.map(step -> !step.hasEnded()).orElseGet(host::hasHungStep)) {
-                    answer.tryComplete();
+                    response.tryComplete();
                 }
             };
             Contexts.run(
@@ -182,7 +182,7 @@ public final class EntityMessaging implements Entities {
                         var unused = new ContextTimers(context).after(timeout, check);
                     },
                     () -> {});
-            return answer.future();
+            return response.future();
         }
 
         private void ended() {
@@ -224,8 +224,8 @@ public final class EntityMessaging implements Entities {
 
     private Future<Message<Object>> submit(KeyedRequest request) {
         Optional<Step> step = messaging.currentStep();
-        return messaging.submit(request, translate, (context, traced, answer) -> senderOf(context)
-                .submit(new Outgoing(context, traced, step, answer), options.maxWaiting()));
+        return messaging.submit(request, translate, (context, traced, response) -> senderOf(context)
+                .submit(new Outgoing(context, traced, step, response), options.maxWaiting()));
     }
 
     private EntitySender senderOf(Context context) {
@@ -250,13 +250,13 @@ public final class EntityMessaging implements Entities {
         private final Context context;
         private final KeyedRequest request;
         private final Optional<Step> step;
-        private final Completable<KeyedContent> answer;
+        private final Completable<KeyedContent> response;
 
-        Outgoing(Context context, KeyedRequest request, Optional<Step> step, Completable<KeyedContent> answer) {
+        Outgoing(Context context, KeyedRequest request, Optional<Step> step, Completable<KeyedContent> response) {
             this.context = context;
             this.request = request;
             this.step = step;
-            this.answer = answer;
+            this.response = response;
         }
 
         @Override
@@ -284,7 +284,7 @@ public final class EntityMessaging implements Entities {
                         .onComplete((reply, failure) -> {
                             if (failure == null) {
                                 settled.complete(EntitySender.Fate.DELIVERED);
-                                answer.succeed(reply);
+                                response.succeed(reply);
                             } else {
                                 failed(transport.meaning(failure, request, memberId), settled);
                             }
@@ -294,7 +294,7 @@ public final class EntityMessaging implements Entities {
                         context,
                         () -> {
                             settled.complete(EntitySender.Fate.REFUSED);
-                            answer.fail(unsendable);
+                            response.fail(unsendable);
                         },
                         () -> {});
             }
@@ -310,13 +310,13 @@ public final class EntityMessaging implements Entities {
             } else {
                 settled.complete(
                         failure instanceof OperationFailure ? EntitySender.Fate.UNKNOWN : EntitySender.Fate.DELIVERED);
-                answer.fail(failure);
+                response.fail(failure);
             }
         }
 
         @Override
         public void refuse(String why) {
-            answer.fail(KeyedRefusals.unavailable(
+            response.fail(KeyedRefusals.unavailable(
                     address + ", key " + request.key() + ": " + why,
                     member.routes().version()));
         }

@@ -114,11 +114,11 @@ public final class EntityRequests {
     /** Leaves out what a failure tells of the entity's code or its store. */
     private static OperationFailure forClient(Throwable failure) {
         String text = String.valueOf(failure.getMessage());
-        if (failure instanceof ReplyException answer) {
-            if (answer.failureCode() == ErrorCode.CONFLICT.status()) {
+        if (failure instanceof ReplyException response) {
+            if (response.failureCode() == ErrorCode.CONFLICT.status()) {
                 return new OperationFailure(ErrorCode.CONFLICT, text);
             }
-            if (answer.failureCode() == ErrorCode.BAD_REQUEST.status()) {
+            if (response.failureCode() == ErrorCode.BAD_REQUEST.status()) {
                 return BadRequests.about(text.split(": ", 2)[0], text);
             }
             return new OperationFailure(

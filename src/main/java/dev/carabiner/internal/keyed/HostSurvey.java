@@ -25,7 +25,7 @@ final class HostSurvey {
     }
 
     /** Returns what a host answers. */
-    static JsonObject answer(EntityObserver.Levels levels, boolean isOpen) {
+    static JsonObject response(EntityObserver.Levels levels, boolean isOpen) {
         return JsonObject.of(
                 "partitions",
                 levels.partitions(),
@@ -37,11 +37,11 @@ final class HostSurvey {
                 isOpen);
     }
 
-    /** Returns the answers of the hosts that respond, each with the name of its member. */
+    /** Returns the responses of the hosts that respond, each with the name of its member. */
     Future<List<JsonObject>> levels(String entity) {
-        List<Future<JsonObject>> answers = ask(EntityAddresses.forLevels(entity));
-        return Future.join(answers)
-                .transform(all -> Future.succeededFuture(answers.stream()
+        List<Future<JsonObject>> responses = ask(EntityAddresses.forLevels(entity));
+        return Future.join(responses)
+                .transform(all -> Future.succeededFuture(responses.stream()
                         .filter(Future::succeeded)
                         .map(Future::result)
                         .toList()));
@@ -50,16 +50,16 @@ final class HostSurvey {
     /** Succeeds as soon as one host says that it is open to clients. */
     Future<Void> requireOpen(String entity) {
         String address = EntityAddresses.forLevels(entity);
-        List<Future<JsonObject>> answers = ask(address);
-        List<Future<Void>> open = answers.stream()
-                .map(answer -> answer.compose(host ->
+        List<Future<JsonObject>> responses = ask(address);
+        List<Future<Void>> open = responses.stream()
+                .map(response -> response.compose(host ->
                         host.getBoolean(OPEN) ? Future.<Void>succeededFuture() : Future.failedFuture("not open")))
                 .toList();
         Future<?> any = open.isEmpty() ? Future.failedFuture("no member") : Future.any(open);
         return any.<Void>mapEmpty().recover(none -> {
-            boolean allHaveSaid = answers.stream()
-                    .allMatch(answer -> answer.succeeded()
-                            || String.valueOf(answer.cause().getMessage()).contains(member.noConsumer(address)));
+            boolean allHaveSaid = responses.stream()
+                    .allMatch(response -> response.succeeded()
+                            || String.valueOf(response.cause().getMessage()).contains(member.noConsumer(address)));
             return Future.failedFuture(
                     allHaveSaid
                             ? BadRequests.of(

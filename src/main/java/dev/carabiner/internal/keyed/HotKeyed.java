@@ -29,7 +29,7 @@ public final class HotKeyed {
      * How long to wait for one consumer. The result omits a consumer whose context is blocked
      * for longer.
      */
-    private static final long ANSWER_TIMEOUT_MILLIS = 200;
+    private static final long RESPONSE_TIMEOUT_MILLIS = 200;
 
     private final Ticker ticker;
     private final Set<Gauge> gauges = ConcurrentHashMap.newKeySet();
@@ -67,7 +67,7 @@ public final class HotKeyed {
 
         private Future<List<HotKey>> ask(int most) {
             return CallerPromise.call(context.owner(), context, () -> Future.succeededFuture(top(most)))
-                    .timeout(ANSWER_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+                    .timeout(RESPONSE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
                     .otherwise(List.of());
         }
     }
@@ -95,7 +95,7 @@ public final class HotKeyed {
                 gauges.stream().map(gauge -> gauge.ask(most)).toList();
         return Future.all(asked).map(all -> {
             List<HotKey> keys = new ArrayList<>();
-            asked.forEach(answer -> keys.addAll(answer.result()));
+            asked.forEach(response -> keys.addAll(response.result()));
             keys.sort(
                     Comparator.comparingLong((HotKey key) -> key.hot().count()).reversed());
             return List.copyOf(keys.subList(0, Math.min(most, keys.size())));

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /** One message of a lane, until it is settled. Only the context of the lane changes it. */
 final class InFlightMessage<R> {
     final KeyedRequest request;
-    final Completable<R> answer;
+    final Completable<R> response;
 
     /** The member that the message was sent to; empty while the message waits. */
     String target = "";
@@ -29,8 +29,8 @@ final class InFlightMessage<R> {
     @Nullable
     InFlightMessage<R> after;
 
-    InFlightMessage(KeyedRequest request, Completable<R> answer) {
+    InFlightMessage(KeyedRequest request, Completable<R> response) {
         this.request = request;
-        this.answer = answer;
+        this.response = response;
     }
 }

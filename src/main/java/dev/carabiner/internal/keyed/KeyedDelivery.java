@@ -31,7 +31,7 @@ public final class KeyedDelivery {
         return content;
     }
 
-    /** The way back to the sender, for answers that do not come from the handler. */
+    /** The way back to the sender, for responses that do not come from the handler. */
     ReturnPath sender() {
         return sender;
     }
@@ -53,7 +53,7 @@ public final class KeyedDelivery {
         return KeyedHeaders.copy(content.headers());
     }
 
-    /** Answers a request; has no effect on a message that was sent without asking for a reply. */
+    /** Responds to a request; has no effect on a message that was sent without asking for a reply. */
     public void reply(@Nullable Object body, DeliveryOptions options) {
         KeyedHeaders.requireUser(options);
         answered = true;

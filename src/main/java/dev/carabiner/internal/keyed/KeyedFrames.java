@@ -6,7 +6,7 @@ import io.vertx.core.buffer.Buffer;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The messages by which members carry keyed messages and their answers, in binary form. */
+/** The messages by which members carry keyed messages and their responses, in binary form. */
 final class KeyedFrames {
     private static final int REQUEST = 1;
     private static final int REPLY = 2;
@@ -15,7 +15,7 @@ final class KeyedFrames {
     private KeyedFrames() {}
 
     /**
-     * What tells a request from others of its sender. The answer has the same number and format.
+     * What tells a request from others of its sender. The response has the same number and format.
      *
      * @param number chosen by the sender
      * @param format in which the sender wrote the request

@@ -234,7 +234,7 @@ final class KeyedMember {
             KeyedContent own = content.handedOver();
             PendingCall call = new PendingCall(context, timeoutMillis);
             deliver(request.address(), new KeyedDelivery(envelope, own, call, codecs));
-            return call.answer();
+            return call.response();
         }
 
         @Override

@@ -137,19 +137,19 @@ public final class KeyedMessaging {
     }
 
     private Future<Message<Object>> submit(KeyedRequest request, UnaryOperator<Throwable> translate) {
-        return submit(
-                request, translate, (context, traced, answer) -> laneOf(context).submit(traced, answer));
+        return submit(request, translate, (context, traced, response) -> laneOf(context)
+                .submit(traced, response));
     }
 
     /** Sends a request. Runs on the context of the caller, and gets its root. */
     interface Lane {
-        void accept(Context root, KeyedRequest request, Completable<KeyedContent> answer);
+        void accept(Context root, KeyedRequest request, Completable<KeyedContent> response);
     }
 
     Future<Message<Object>> submit(KeyedRequest request, UnaryOperator<Throwable> translate, Lane send) {
         Context context = sender();
         Promise<Message<Object>> promise = Contexts.promise(context);
-        Completable<KeyedContent> answer = (reply, failure) -> {
+        Completable<KeyedContent> response = (reply, failure) -> {
             if (failure == null) {
                 promise.complete(new KeyedReply(request.address(), reply));
             } else {
@@ -158,13 +158,13 @@ public final class KeyedMessaging {
         };
         KeyedRequest traced = KeyedTraces.sent(context, request, promise.future());
         if (Contexts.hasEnded(context)) {
-            answer.fail(new OperationFailure(ErrorCode.UNAVAILABLE, "this Vert.x is closed"));
+            response.fail(new OperationFailure(ErrorCode.UNAVAILABLE, "this Vert.x is closed"));
         } else if (Contexts.isHere(context)) {
-            send.accept(Contexts.root(context), traced, answer);
+            send.accept(Contexts.root(context), traced, response);
         } else {
             Contexts.emit(
                     context,
-                    answer,
+                    response,
                     queued -> send.accept(Contexts.root(context), traced, queued)); // Keeps the order of the calls.
         }
         return promise.future();

@@ -73,8 +73,8 @@ final class KeyedRefusals {
     static void relay(Throwable failure, ReturnPath sender, KeyedRoutes routes) {
         if (failure instanceof OperationFailure refusal) {
             tell(sender, refusal);
-        } else if (failure instanceof ReplyException answer) {
-            sender.fail(answer.failureCode(), answer.getMessage());
+        } else if (failure instanceof ReplyException response) {
+            sender.fail(response.failureCode(), response.getMessage());
         } else {
             tell(sender, unavailable("the message cannot be forwarded: " + failure.getMessage(), routes.version()));
         }
@@ -85,14 +85,14 @@ final class KeyedRefusals {
         return failureCode == REFUSED || failureCode == UNKNOWN;
     }
 
-    private static OperationFailure decodeRefusal(ReplyException answer) {
-        ErrorCode code = answer.failureCode() == REFUSED ? ErrorCode.UNAVAILABLE : ErrorCode.TIMEOUT;
-        Matcher text = REFUSAL_TEXT.matcher(String.valueOf(answer.getMessage()));
+    private static OperationFailure decodeRefusal(ReplyException response) {
+        ErrorCode code = response.failureCode() == REFUSED ? ErrorCode.UNAVAILABLE : ErrorCode.TIMEOUT;
+        Matcher text = REFUSAL_TEXT.matcher(String.valueOf(response.getMessage()));
         // If the text does not have our form, the sender still gets it.
         return text.matches()
                 ? new OperationFailure(
                         code, text.group(2), new JsonObject().put("ringVersion", Long.parseLong(text.group(1))))
-                : failure(code, String.valueOf(answer.getMessage()), 0);
+                : failure(code, String.valueOf(response.getMessage()), 0);
     }
 
     /**

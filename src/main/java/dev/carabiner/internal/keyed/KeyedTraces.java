@@ -43,7 +43,7 @@ final class KeyedTraces {
                 request.forwarded());
     }
 
-    /** Returns the message with a span on its own context, which its answer ends; itself without a tracer. */
+    /** Returns the message with a span on its own context, which its response ends; itself without a tracer. */
     static KeyedDelivery received(Context own, String address, KeyedDelivery delivery) {
         return receive(own, "keyed.handle", address, delivery)
                 .map(span -> delivery.answeredThrough(new Ending(delivery.sender(), span)))
@@ -73,8 +73,8 @@ final class KeyedTraces {
 
     private record Ending(ReturnPath sender, Span span) implements ReturnPath {
         @Override
-        public void reply(KeyedContent answer) {
-            sender.reply(answer);
+        public void reply(KeyedContent response) {
+            sender.reply(response);
             span.end(Map.of(), null);
         }
 

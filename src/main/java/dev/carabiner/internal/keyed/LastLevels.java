@@ -16,8 +16,8 @@ final class LastLevels implements EntityObserver.Host {
     }
 
     /** May be called from any thread. */
-    void answer(KeyedDelivery question) {
-        question.reply(HostSurvey.answer(levels, isOpen), new DeliveryOptions());
+    void respond(KeyedDelivery question) {
+        question.reply(HostSurvey.response(levels, isOpen), new DeliveryOptions());
     }
 
     @Override

@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries messages to the consumers of other members, and the answers back. Bodies are encoded
+ * Carries messages to the consumers of other members, and the responses back. Bodies are encoded
  * and decoded on the contexts of senders and handlers, so the context of the bus only passes
  * bytes on. Thread-safe.
  */
@@ -74,11 +74,11 @@ final class MemberLink implements BulkBus.Receiver {
     }
 
     /**
-     * Sends a message. The call ends with the answer, or at once if the message is refused or its
+     * Sends a message. The call ends with the response, or at once if the message is refused or its
      * connection closes.
      *
      * @param encoder makes the message with the number that it is given
-     * @param begin starts the wait for the answer, once the message is encoded
+     * @param begin starts the wait for the response, once the message is encoded
      * @throws OperationFailure if the message is too large
      */
     Future<KeyedContent> send(String to, LongFunction<Buffer> encoder, Supplier<PendingCall> begin) {
@@ -90,7 +90,7 @@ final class MemberLink implements BulkBus.Receiver {
         Outgoing outgoing = new Outgoing(to, begin.get());
         PendingCall call = outgoing.call;
         open.put(number, outgoing);
-        Future<KeyedContent> answer = call.answer().onComplete(over -> open.remove(number));
+        Future<KeyedContent> response = call.response().onComplete(over -> open.remove(number));
         boolean taken = handOver(message.length(), () -> {
             if (!call.isOver()) { // Its sender may have given it up meanwhile.
                 Optional<String> refusal = bus.send(to, message);
@@ -104,7 +104,7 @@ final class MemberLink implements BulkBus.Receiver {
                     "this member has too much to send, or is closed (expected: fewer messages in flight;"
                             + " wait for some to complete)"));
         }
-        return answer;
+        return response;
     }
 
     private OperationFailure refused(String to, String why) {
@@ -168,7 +168,7 @@ final class MemberLink implements BulkBus.Receiver {
         }
     }
 
-    /** Answers a message of another member. */
+    /** Responds to a message of another member. */
     private final class WayBack implements ReturnPath {
         private final String to;
         private final KeyedFrames.Tag tag;
@@ -179,8 +179,8 @@ final class MemberLink implements BulkBus.Receiver {
         }
 
         @Override
-        public void reply(KeyedContent answer) {
-            Buffer message = KeyedFrames.reply(tag, answer);
+        public void reply(KeyedContent response) {
+            Buffer message = KeyedFrames.reply(tag, response);
             if (message.length() > MESSAGE_LIMIT) {
                 fail(
                         ErrorCode.TOO_LARGE.status(),
@@ -195,7 +195,7 @@ final class MemberLink implements BulkBus.Receiver {
             send(KeyedFrames.failure(tag, code, text));
         }
 
-        /** If there is no room for the answer, there may be some for a notice. */
+        /** If there is no room for the response, there may be some for a notice. */
         private void send(Buffer message) {
             boolean taken = handOver(message.length(), () -> {
                 if (bus.send(to, message).isPresent()) {

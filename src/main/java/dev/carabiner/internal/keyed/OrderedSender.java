@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * way. The lane sorts them by key, into one {@link KeyedStream} a key, only when the ring changes
  * or a caller asks about a key: sorting every message would cost some 2 % of a request.
  *
- * @param <R> the type of an answer
+ * @param <R> the type of a response
  */
 final class OrderedSender<R> {
     private static final System.Logger LOG = System.getLogger(OrderedSender.class.getName());
@@ -72,7 +72,7 @@ final class OrderedSender<R> {
 
         /**
          * Translates a failure of {@link #send} for the sender. Called only for failures, so that
-         * it costs a successful answer nothing.
+         * it costs a successful response nothing.
          */
         default Throwable meaning(Throwable failure, KeyedRequest request, String memberId) {
             return failure;
@@ -112,7 +112,7 @@ final class OrderedSender<R> {
     /**
      * Sends a message to the owner of its key.
      *
-     * @return the answer of the transport, or its failure; an {@link OperationFailure} with
+     * @return the response of the transport, or its failure; an {@link OperationFailure} with
      *     {@code unavailable} if the message was not delivered, with {@code timeout} if that
      *     is unknown
      */
@@ -123,27 +123,27 @@ final class OrderedSender<R> {
     }
 
     /**
-     * Sends as {@link #submit(KeyedRequest)} does, and completes {@code answer} with the outcome.
+     * Sends as {@link #submit(KeyedRequest)} does, and completes {@code response} with the outcome.
      */
-    void submit(KeyedRequest request, Completable<R> answer) {
+    void submit(KeyedRequest request, Completable<R> response) {
         // Count before reading the ring: only a busy lane is notified of changes, and the ring may
         // change right after it was read.
         count(1);
         KeyedRoutes routes = ports.routes().get();
         Optional<String> owner = routes.owner(request.key());
         if (owner.isEmpty()) {
-            refuse(answer, noOwner(request, routes));
+            refuse(response, noOwner(request, routes));
             return;
         }
         if (inFlight > limits.inFlight()) {
-            refuse(answer, full("in flight", inFlight - 1, routes));
+            refuse(response, full("in flight", inFlight - 1, routes));
             return;
         }
         if (routes.version() != unsortedVersion) {
             sort();
             unsortedVersion = routes.version();
         }
-        InFlightMessage<R> call = new InFlightMessage<>(request, answer);
+        InFlightMessage<R> call = new InFlightMessage<>(request, response);
         KeyedStream<R> stream =
                 streams.isEmpty() ? null : streams.get(new KeyedStream.Id(request.address(), request.key()));
         if (stream == null) {
@@ -153,15 +153,15 @@ final class OrderedSender<R> {
             stream.add(call);
             dispatch(call, owner.get(), routes, request.timeoutMillis());
         } else if (waiting >= limits.waiting()) {
-            refuse(answer, full("queued behind earlier ones with the same key", waiting, routes));
+            refuse(response, full("queued behind earlier ones with the same key", waiting, routes));
         } else {
             enqueue(stream, call);
         }
     }
 
-    private void refuse(Completable<R> answer, OperationFailure why) {
+    private void refuse(Completable<R> response, OperationFailure why) {
         count(-1);
-        answer.fail(why);
+        response.fail(why);
     }
 
     /** Moves the unsorted messages into the streams of their keys. */
@@ -195,7 +195,7 @@ final class OrderedSender<R> {
             waiting--;
             count(-1);
             call.settled = true;
-            call.answer.fail(KeyedRefusals.unavailable(
+            call.response.fail(KeyedRefusals.unavailable(
                     "key: " + call.request.key()
                             + " has a new owner, and earlier messages for this key did not complete at the"
                             + " previous owner within " + call.request.timeoutMillis() + " ms",
@@ -206,13 +206,13 @@ final class OrderedSender<R> {
     /** Sends a message that is already counted and in its list. */
     private void dispatch(InFlightMessage<R> call, String target, KeyedRoutes routes, long timeoutMillis) {
         call.target = target;
-        Future<R> answer;
+        Future<R> response;
         try {
-            answer = ports.transport().send(target, call.request, routes.version(), timeoutMillis);
+            response = ports.transport().send(target, call.request, routes.version(), timeoutMillis);
         } catch (RuntimeException unsendable) {
-            answer = Future.failedFuture(unsendable); // Not delivered: the body has no codec, or the bus is closed.
+            response = Future.failedFuture(unsendable); // Not delivered: the body has no codec, or the bus is closed.
         }
-        answer.onComplete((reply, failure) -> {
+        response.onComplete((reply, failure) -> {
             if (failure == null) {
                 settle(call, reply, null);
             } else {
@@ -223,7 +223,7 @@ final class OrderedSender<R> {
 
     private void settle(InFlightMessage<R> call, @Nullable R reply, @Nullable Throwable failure) {
         if (call.settled) {
-            return; // The answer came after the message was given up.
+            return; // The response came after the message was given up.
         }
         call.settled = true;
         KeyedStream<R> stream = call.stream;
@@ -236,7 +236,7 @@ final class OrderedSender<R> {
         if (stream != null && stream.sent.isEmpty() && !stream.flushing) {
             flush(stream);
         }
-        call.answer.complete(reply, failure);
+        call.response.complete(reply, failure);
     }
 
     /**
@@ -261,7 +261,7 @@ final class OrderedSender<R> {
             if (owner.isEmpty()) {
                 head.settled = true;
                 count(-1);
-                refusals.add(() -> head.answer.fail(noOwner(head.request, routes)));
+                refusals.add(() -> head.response.fail(noOwner(head.request, routes)));
             } else {
                 stream.target = owner.get();
                 stream.add(head);

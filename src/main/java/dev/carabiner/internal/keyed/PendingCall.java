@@ -12,12 +12,12 @@ import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message that was sent and has no answer yet. It ends on the context of its sender, at the
+ * A message that was sent and has no response yet. It ends on the context of its sender, at the
  * latest when its time-out is over.
  */
 final class PendingCall implements ReturnPath {
     private final Context sender;
-    private final Promise<KeyedContent> answer = Promise.promise();
+    private final Promise<KeyedContent> response = Promise.promise();
     private final Timers.Timer timer;
 
     /** Must be created on the context of the sender. */
@@ -26,25 +26,25 @@ final class PendingCall implements ReturnPath {
         this.timer = new ContextTimers(sender)
                 .after(
                         Duration.ofMillis(timeoutMillis),
-                        () -> answer.tryFail(new ReplyException(ReplyFailure.TIMEOUT, "no answer")));
+                        () -> response.tryFail(new ReplyException(ReplyFailure.TIMEOUT, "no answer")));
     }
 
     /**
-     * Returns the answer. It fails with a {@link ReplyException}, or as
+     * Returns the response. It fails with a {@link ReplyException}, or as
      * {@link #fail(Throwable)} says.
      */
-    Future<KeyedContent> answer() {
-        return answer.future();
+    Future<KeyedContent> response() {
+        return response.future();
     }
 
     boolean isOver() {
-        return answer.future().isComplete();
+        return response.future().isComplete();
     }
 
     @Override
     public void reply(KeyedContent content) {
         KeyedContent own = content.handedOver();
-        end(() -> answer.tryComplete(own));
+        end(() -> response.tryComplete(own));
     }
 
     @Override
@@ -53,7 +53,7 @@ final class PendingCall implements ReturnPath {
     }
 
     void fail(Throwable failure) {
-        end(() -> answer.tryFail(failure));
+        end(() -> response.tryFail(failure));
     }
 
     private void end(Runnable outcome) {

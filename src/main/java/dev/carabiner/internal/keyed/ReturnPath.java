@@ -2,9 +2,9 @@ package dev.carabiner.internal.keyed;
 
 import org.jspecify.annotations.Nullable;
 
-/** The way back to the sender of a message. Any thread may use it. Only the first answer counts. */
+/** The way back to the sender of a message. Any thread may use it. Only the first response counts. */
 interface ReturnPath {
-    void reply(KeyedContent answer);
+    void reply(KeyedContent response);
 
     void fail(int code, @Nullable String text);
 }

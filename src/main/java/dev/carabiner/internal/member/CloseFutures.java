@@ -30,11 +30,11 @@ public final class CloseFutures {
         // waits for the future. Only time tells.
         Promise<Void> unblocked = Promise.promise();
         caller.runOnContext(unblocked::complete);
-        Promise<Void> answer = Promise.promise();
+        Promise<Void> response = Promise.promise();
         Future.join(unblocked.future(), locks.workEnded())
                 .timeout(CallerScopes.WORK_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                .onFailure(stuck -> answer.tryComplete());
-        closed.onComplete(answer::tryComplete, answer::tryFail);
-        return answer.future();
+                .onFailure(stuck -> response.tryComplete());
+        closed.onComplete(response::tryComplete, response::tryFail);
+        return response.future();
     }
 }

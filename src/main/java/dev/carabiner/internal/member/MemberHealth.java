@@ -83,7 +83,7 @@ final class MemberHealth {
         if (status.isLost()) {
             return Future.succeededFuture(new Finding(List.of(status.explanation()), false));
         }
-        return ring.refresh().map(this::findIn).otherwise(this::noAnswer);
+        return ring.refresh().map(this::findIn).otherwise(this::noResponse);
     }
 
     private Finding findIn(RingView view) {
@@ -102,7 +102,7 @@ final class MemberHealth {
         return stands ? List.of() : List.of("this member is not in the ring");
     }
 
-    private Finding noAnswer(Throwable failure) {
+    private Finding noResponse(Throwable failure) {
         RaftStatus status = raft.get();
         boolean led = status.group().flatMap(RaftStatus.Group::leader).isPresent();
         return new Finding(

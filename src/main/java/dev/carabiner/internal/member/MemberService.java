@@ -127,7 +127,7 @@ public final class MemberService {
     }
 
     /**
-     * Returns the operations that this member offers. Before it has joined, it answers as
+     * Returns the operations that this member offers. Before it has joined, it responds as
      * {@link JoiningOperations} says.
      */
     public Operations operations() {
@@ -222,7 +222,7 @@ public final class MemberService {
     }
 
     /**
-     * Joins the cluster: waits for the registers to answer, for as long as that takes, and
+     * Joins the cluster: waits for the registers to respond, for as long as that takes, and
      * enters the ring. Fails if the member's name is taken, or if the cluster draws its ring in
      * another way.
      *
@@ -233,7 +233,7 @@ public final class MemberService {
         shutdown.joinBegins();
         long follower = progress.follow();
         return shutdown.unlessLeaving(ready)
-                .compose(answer -> shutdown.unlessLeaving(cluster.openRegisters()))
+                .compose(response -> shutdown.unlessLeaving(cluster.openRegisters()))
                 .compose(registers -> deploy(registers, http))
                 .andThen(outcome -> vertx.cancelTimer(follower))
                 .transform(outcome -> shutdown.joinEnded(outcome.succeeded())
@@ -368,7 +368,7 @@ public final class MemberService {
     }
 
     /**
-     * Returns the statistics of this member. Answers within about 2 s, on the caller's context, and
+     * Returns the statistics of this member. Responds within about 2 s, on the caller's context, and
      * never fails.
      */
     public Future<MemberStats> stats() {

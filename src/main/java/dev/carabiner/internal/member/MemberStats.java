@@ -12,7 +12,7 @@ import java.util.Optional;
  * Statistics of one member at one moment.
  *
  * @param locks the size of its lock service; empty before the member has joined, and if the service
- *     did not answer
+ *     did not respond
  * @param ringVersion the version of the latest ring that the member saw; 0 before it has joined
  * @param members how many members there are in each state, as far as this one knows
  * @param raft the state of the Raft members; empty if it is not known

@@ -7,7 +7,7 @@ import java.util.OptionalLong;
 /**
  * What the readiness of a member has been so far. A load balancer takes a member out that is not
  * ready. If all members lost their majority at one moment and said so, clients would find no server
- * at all instead of an answer that says when to try again. So a member that was ready once stays
+ * at all instead of a response that says when to try again. So a member that was ready once stays
  * ready, unless it alone fails. Pure.
  *
  * @param served whether this member was able to do its work at some time

@@ -49,7 +49,7 @@ final class StatsReader {
                 files.tokenFiles().size());
     }
 
-    /** Reads the current statistics. Leaves out what does not answer within 2 s. */
+    /** Reads the current statistics. Leaves out what does not respond within 2 s. */
     Future<MemberStats> take(Context coordination, LockMember locks, RingView ring) {
         return locks(coordination, locks)
                 .map(stats -> new MemberStats(

@@ -9,10 +9,10 @@ import java.util.Arrays;
  */
 final class Buckets {
     /**
-     * For answers that need a commit or two: from 0.5 ms, when all is well, to beyond the 2 s after
+     * For responses that need a commit or two: from 0.5 ms, when all is well, to beyond the 2 s after
      * which callers get an error.
      */
-    static final Duration[] ANSWER = millis(0.5, 1, 2, 5, 10, 25, 50, 100, 250, 500, 1_000, 2_500, 10_000);
+    static final Duration[] RESPONSE = millis(0.5, 1, 2, 5, 10, 25, 50, 100, 250, 500, 1_000, 2_500, 10_000);
 
     /** For waits in a queue, which last up to an hour unless a member is configured otherwise. */
     static final Duration[] WAIT = millis(5, 25, 100, 500, 1_000, 5_000, 15_000, 60_000, 300_000, 1_800_000, 3_600_000);

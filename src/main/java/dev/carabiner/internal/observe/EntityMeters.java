@@ -55,7 +55,7 @@ final class EntityMeters implements EntityObserver {
                             kind.label(),
                             "outcome",
                             outcome.name().toLowerCase(Locale.ROOT))
-                    .serviceLevelObjectives(Buckets.ANSWER)
+                    .serviceLevelObjectives(Buckets.RESPONSE)
                     .register(registry);
         }
 

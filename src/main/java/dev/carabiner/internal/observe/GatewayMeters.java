@@ -9,7 +9,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.util.concurrent.TimeUnit;
 
-/** Counts requests and answers at the gateways. */
+/** Counts requests and responses at the gateways. */
 final class GatewayMeters implements GatewayObserver {
     private static final int STATUSES = 600;
 
@@ -77,7 +77,7 @@ final class GatewayMeters implements GatewayObserver {
         return Timer.builder("carabiner.request")
                 .description("Request latency by operation, including time spent waiting for a lock")
                 .tag("op", op.label())
-                .serviceLevelObjectives(Buckets.ANSWER)
+                .serviceLevelObjectives(Buckets.RESPONSE)
                 .register(registry);
     }
 

@@ -34,7 +34,7 @@ final class LockMeters implements LockObserver {
     private final Timer loopDelay;
 
     LockMeters(MeterRegistry registry) {
-        granted = timer("carabiner.grant", "Time to acquire a lock that was free", Buckets.ANSWER)
+        granted = timer("carabiner.grant", "Time to acquire a lock that was free", Buckets.RESPONSE)
                 .register(registry);
         waited = Meters.forEach(WaitEnd.class, end -> timer(
                         "carabiner.wait",
@@ -55,7 +55,7 @@ final class LockMeters implements LockObserver {
         read = timer(
                         "carabiner.shard.read",
                         "Time to read a shard's register, for a batch without changes",
-                        Buckets.ANSWER)
+                        Buckets.RESPONSE)
                 .register(registry);
         Gauge.builder("carabiner.shards.indeterminate", indeterminateShards, AtomicInteger::get)
                 .description("Shards on this member that are blocked until the outcome of their last write is known")
@@ -95,7 +95,7 @@ final class LockMeters implements LockObserver {
         return timer(
                         "carabiner.shard.commit",
                         "Time to write a shard's register, until the outcome is known",
-                        Buckets.ANSWER)
+                        Buckets.RESPONSE)
                 .tag("outcome", outcome)
                 .register(registry);
     }

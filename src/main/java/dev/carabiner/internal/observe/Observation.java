@@ -52,7 +52,7 @@ public final class Observation {
         return entities;
     }
 
-    /** Counts requests and answers at the gateways. */
+    /** Counts requests and responses at the gateways. */
     public GatewayObserver gateways() {
         return gateways;
     }

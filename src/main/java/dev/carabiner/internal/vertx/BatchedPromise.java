@@ -6,7 +6,7 @@ import io.vertx.core.Promise;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * A promise of the context of a caller, which wakes that context together with other answers. Like
+ * A promise of the context of a caller, which wakes that context together with other responses. Like
  * the promises of Vert.x, it throws if a listener waits on a context that has ended. Complete it
  * once, from one thread.
  */

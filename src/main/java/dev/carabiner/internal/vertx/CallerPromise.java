@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Promises an answer to a caller on one context, while another context does the work. It completes
+ * Promises a response to a caller on one context, while another context does the work. It completes
  * on the context of the caller, whichever thread completes it. Only the first outcome counts.
  *
  * <p>A context can end while its caller waits: that of a worker verticle with threads of its own
@@ -40,7 +40,7 @@ public final class CallerPromise<T> implements Completable<T> {
     }
 
     /**
-     * Makes a call on the context {@code owner}, and answers on that of the caller. The future
+     * Makes a call on the context {@code owner}, and responds on that of the caller. The future
      * completes whenever that of the call does; it also fails as {@link #completedBy} says.
      */
     public static <T> Future<T> call(Vertx vertx, Context owner, Supplier<Future<T>> call) {

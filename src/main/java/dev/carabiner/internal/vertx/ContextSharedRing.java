@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 
 /**
  * Makes a ring that lives on one context usable from others. It calls the ring on the context that owns it,
- * and answers on the caller's.
+ * and responds on the caller's.
  */
 public final class ContextSharedRing implements SharedRing {
     private final Vertx vertx;

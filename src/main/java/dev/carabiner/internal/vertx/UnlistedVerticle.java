@@ -28,8 +28,8 @@ public final class UnlistedVerticle extends VerticleBase implements Verticles.Of
     }
 
     /**
-     * Starts the verticle, as a child of no other. Answers on the caller's context. May never
-     * answer if Vert.x closes during the start.
+     * Starts the verticle, as a child of no other. Responds on the caller's context. May never
+     * respond if Vert.x closes during the start.
      */
     public static Future<UnlistedVerticle> deploy(Vertx vertx, Deployable verticle) {
         UnlistedVerticle unlisted = new UnlistedVerticle(verticle);

@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * Wakes other event loops once for all the answers that this one has for them. A loop that is woken
- * for each answer handles that one and sleeps again, and waking it costs more than the answer.
+ * Wakes other event loops once for all the responses that this one has for them. A loop that is woken
+ * for each response handles that one and sleeps again, and waking it costs more than the response.
  */
 final class Wakeups {
     // Owned by the context whose data holds this object.

@@ -85,7 +85,7 @@ final class EntityHostTest implements Ticker, Step.Runner {
         }
 
         @Override
-        public void answer(AsyncResult<?> outcome) {}
+        public void respond(AsyncResult<?> outcome) {}
 
         @Override
         public void fail(Failure how, String why) {}

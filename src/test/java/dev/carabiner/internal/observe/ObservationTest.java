@@ -223,7 +223,7 @@ final class ObservationTest {
         var buckets = page.samples.stream()
                 .filter(sample -> sample.name().equals("carabiner_grant_seconds_bucket"))
                 .toList();
-        assertThat(buckets).hasSize(Buckets.ANSWER.length + 1);
+        assertThat(buckets).hasSize(Buckets.RESPONSE.length + 1);
         assertThat(buckets.stream().map(Exposition.Sample::value).toList()).isSorted();
         assertThat(page.value("carabiner_grant_seconds_bucket", "le", "0.005")).isEqualTo(2);
         assertThat(page.value("carabiner_grant_seconds_bucket", "le", "+Inf")).isEqualTo(5);

@@ -389,7 +389,7 @@ final class SpreadEntities {
         }
 
         @Override
-        public void answer(AsyncResult<?> result) {
+        public void respond(AsyncResult<?> result) {
             sent.answered();
             outcome.complete(Outcome.ANSWERED);
         }

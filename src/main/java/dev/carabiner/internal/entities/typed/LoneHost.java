@@ -168,7 +168,7 @@ public final class LoneHost<M, R> implements Step.Runner {
         }
 
         @Override
-        public void answer(AsyncResult<?> outcome) {
+        public void respond(AsyncResult<?> outcome) {
             if (outcome.succeeded()) {
                 reply.tryComplete(outcome.result());
             } else {

@@ -50,7 +50,7 @@ public final class EventBusGateway {
     public static final String TIMEOUT_HEADER = "timeout";
 
     private static final long DEFAULT_TIMEOUT_MILLIS = 30_000;
-    /** How much time a member may need for the answer beyond the wait, including delivery. */
+    /** How much time a member may need for the response beyond the wait, including delivery. */
     private static final long MARGIN_MILLIS = 3_000;
 
     private final ObservedOperations operations;

@@ -114,7 +114,7 @@ public final class BodyReader {
 
     private void refuse(HttpServerRequest request, Promise<Buffer> promise, OperationFailure why) {
         if (!promise.future().isComplete()) {
-            closeAfterDropping(request); // Set the header first: the failure triggers the answer at once.
+            closeAfterDropping(request); // Set the header first: the failure triggers the response at once.
             promise.fail(why);
         }
     }

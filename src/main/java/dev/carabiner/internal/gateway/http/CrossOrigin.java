@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** Sets the CORS headers that let pages of configured other origins read answers. */
+/** Sets the CORS headers that let pages of configured other origins read responses. */
 public final class CrossOrigin {
     private static final String ALL = "*";
     /** The methods that some path supports. */
     public static final String METHODS = "GET, HEAD, POST, DELETE, OPTIONS";
 
     private static final String REQUEST_HEADERS = "Authorization, Content-Type, If-None-Match, X-Request-Id";
-    private static final String ANSWER_HEADERS = "ETag, Retry-After, X-Request-Id";
+    private static final String RESPONSE_HEADERS = "ETag, Retry-After, X-Request-Id";
     /** How long browsers may cache a preflight: ten minutes, in seconds. */
     private static final String REMEMBERED = "600";
 
@@ -40,14 +40,14 @@ public final class CrossOrigin {
         }
         MultiMap headers = request.response().headers();
         if (!all) {
-            // Needed without Origin too: a cache must not give that answer to a page.
+            // Needed without Origin too: a cache must not give that response to a page.
             headers.add("Vary", "Origin");
         }
         String origin = request.getHeader("Origin");
         if (origin == null || !allows(origin)) {
             return;
         }
-        headers.set("Access-Control-Expose-Headers", ANSWER_HEADERS);
+        headers.set("Access-Control-Expose-Headers", RESPONSE_HEADERS);
         if (named.contains(origin.toLowerCase(Locale.ROOT))) {
             headers.set("Access-Control-Allow-Origin", origin);
             headers.set("Access-Control-Allow-Credentials", "true");
@@ -57,7 +57,7 @@ public final class CrossOrigin {
     }
 
     /**
-     * Answers the request if it is a preflight from an allowed origin, and returns whether it was.
+     * Responds to the request if it is a preflight from an allowed origin, and returns whether it was.
      * Call {@link #put} first.
      */
     public boolean answered(Exchange exchange) {

@@ -52,30 +52,30 @@ final class Dashboard {
         }
     }
 
-    /** Answers with the page. */
+    /** Responds with the page. */
     void page(Exchange exchange) {
-        answer(exchange, PAGE);
+        respond(exchange, PAGE);
     }
 
-    /** Answers with the JavaScript client, which the page uses, and others can. */
+    /** Responds with the JavaScript client, which the page uses, and others can. */
     void client(Exchange exchange) {
-        answer(exchange, CLIENT);
+        respond(exchange, CLIENT);
     }
 
-    /** Answers with one of the other files. */
+    /** Responds with one of the other files. */
     void part(Exchange exchange, String name) {
         if (name.equals(PAGE) || !files.containsKey(name)) {
             throw new OperationFailure(
                     ErrorCode.NOT_FOUND,
                     "dashboard: " + BadRequests.printable(name) + " (expected: a file of the dashboard)");
         }
-        answer(exchange, name);
+        respond(exchange, name);
     }
 
-    private void answer(Exchange exchange, String name) {
+    private void respond(Exchange exchange, String name) {
         Buffer bytes = files.getOrDefault(name, Buffer.buffer());
         HttpServerResponse response = exchange.request().response();
-        AnswerHeaders.putForPage(response); // Stops browsers from using an old page with a newer member.
+        ResponseHeaders.putForPage(response); // Stops browsers from using an old page with a newer member.
         response.putHeader("Content-Type", typeOf(name)).putHeader("Content-Length", Integer.toString(bytes.length()));
         exchange.end(bytes);
     }

@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Answers the health probes. Live means that the event loop runs, which the answer itself proves.
+ * Responds to the health probes. Live means that the event loop runs, which the response itself proves.
  */
 public final class Health {
     private static final long TIMEOUT_SECONDS = 2;
@@ -30,14 +30,14 @@ public final class Health {
     }
 
     void live(Exchange exchange) {
-        exchange.answer(new JsonObject().put("status", "UP"));
+        exchange.respond(new JsonObject().put("status", "UP"));
     }
 
     void ready(Exchange exchange) {
         // Another request may have started the check, on another context.
         Promise<Verdict> here = Contexts.promise(Objects.requireNonNull(Vertx.currentContext(), "no context"));
         check().onComplete(here);
-        here.future().onSuccess(verdict -> answer(exchange, verdict));
+        here.future().onSuccess(verdict -> respond(exchange, verdict));
     }
 
     /**
@@ -68,11 +68,11 @@ public final class Health {
         }
     }
 
-    private static void answer(Exchange exchange, Verdict verdict) {
+    private static void respond(Exchange exchange, Verdict verdict) {
         if (verdict.isReady()) {
-            exchange.answer(new JsonObject().put("status", "UP"));
+            exchange.respond(new JsonObject().put("status", "UP"));
         } else {
-            exchange.answer(
+            exchange.respond(
                     503,
                     new JsonObject()
                             .put("status", "DOWN")

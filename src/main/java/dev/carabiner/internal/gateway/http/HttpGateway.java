@@ -117,9 +117,9 @@ public final class HttpGateway {
             if (done.failed()) {
                 exchange.fail(explain.apply(done.cause()));
             } else if (read.isPresent()) {
-                exchange.answerRevalidated(done.result());
+                exchange.respondRevalidated(done.result());
             } else {
-                exchange.answer(done.result());
+                exchange.respond(done.result());
             }
             inFlight--;
             noteIdle();

@@ -27,8 +27,8 @@ public final class HttpRoutes {
                         .operate(request, names, endpoint)));
         ServedDocument document = new ServedDocument(contract.document());
         get("/openapi.yaml", (request, names) -> request.exchange()
-                .answer(document.at(request.origin(), request.base())));
-        get("/asyncapi.yaml", (request, names) -> request.exchange().answer(contract.messages()));
+                .respond(document.at(request.origin(), request.base())));
+        get("/asyncapi.yaml", (request, names) -> request.exchange().respond(contract.messages()));
         Dashboard dashboard = new Dashboard();
         get("/", (request, names) -> dashboard.page(request.exchange()));
         get("/client.js", (request, names) -> dashboard.client(request.exchange()));
@@ -41,7 +41,7 @@ public final class HttpRoutes {
 
     /** Adds {@code GET /metrics}. */
     public void show(MetricsEndpoint metrics) {
-        get("/metrics", (request, names) -> metrics.answer(request));
+        get("/metrics", (request, names) -> metrics.respond(request));
     }
 
     private void get(String path, RawRoute.Handler handler) {
@@ -76,7 +76,7 @@ public final class HttpRoutes {
         });
     }
 
-    /** Answers OPTIONS, and refuses the methods that no other route of the path has taken. */
+    /** Responds to OPTIONS, and refuses the methods that no other route of the path has taken. */
     private static void refuse(AdmittedRequest request, String allowed) {
         if (request.request().method().equals(HttpMethod.OPTIONS)) {
             request.exchange().allow(allowed);

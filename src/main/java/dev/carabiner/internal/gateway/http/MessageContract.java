@@ -76,7 +76,7 @@ final class MessageContract {
 
     /** Adds the operation that has this message as its request. */
     private void addRequest(String op) {
-        JsonArray answers = new JsonArray()
+        JsonArray responses = new JsonArray()
                 .add(reference(CHANNEL + "/messages/" + op + ".answer"))
                 .add(reference(CHANNEL + "/messages/failure"));
         document.getJsonObject("operations")
@@ -90,7 +90,7 @@ final class MessageContract {
                                         "reply",
                                         new JsonObject()
                                                 .put("channel", reference(CHANNEL))
-                                                .put("messages", answers)));
+                                                .put("messages", responses)));
     }
 
     private static JsonObject reference(String target) {

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** Answers {@code GET /metrics}. */
+/** Responds to {@code GET /metrics}. */
 public final class MetricsEndpoint {
     /**
      * Less than the ten seconds that Prometheus waits, so that a member in trouble can still report
@@ -34,12 +34,12 @@ public final class MetricsEndpoint {
         this.levels = levels;
     }
 
-    void answer(AdmittedRequest request) {
+    void respond(AdmittedRequest request) {
         Caller unused = request.sender().requireCaller(); // Any valid caller: metrics contain no lock names.
         Exchange exchange = request.exchange();
         page.write(preferred(request.context().parsedHeaders().accept()), levels.get())
                 .timeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                .onSuccess(text -> answer(exchange, text))
+                .onSuccess(text -> respond(exchange, text))
                 .onFailure(cause -> exchange.fail(new OperationFailure(
                         ErrorCode.UNAVAILABLE, "the metrics could not be collected: " + cause.getMessage())));
     }
@@ -62,7 +62,7 @@ public final class MetricsEndpoint {
                 .max(Float::compare);
     }
 
-    private static void answer(Exchange exchange, MetricsPage.Text text) {
+    private static void respond(Exchange exchange, MetricsPage.Text text) {
         HttpServerResponse response = exchange.request().response();
         if (response.ended() || response.closed()) {
             return;

@@ -44,7 +44,7 @@ final class RequestCharge {
 
     /**
      * Counts a renewal or release that was refused before it became a call, and returns the failure
-     * to answer with.
+     * to respond with.
      */
     static Throwable refused(AdmittedRequest request, Op op, Throwable cause) {
         return RenewalsAndReleases.includes(op.label()) ? take(request).orElse(cause) : cause;

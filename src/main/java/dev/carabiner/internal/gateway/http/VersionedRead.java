@@ -38,7 +38,7 @@ final class VersionedRead {
 
     /**
      * @param context the context of the gateways
-     * @param known the version that the client already has; empty: answer with any version
+     * @param known the version that the client already has; empty: respond with any version
      */
     VersionedRead(Context context, Topic topic, Optional<Long> known, long waitMillis) {
         this.context = context;

@@ -60,11 +60,11 @@ final class VersionedReads {
 
     /** Runs a read. */
     Future<JsonObject> run(VersionedRead read, Session session, RequestId request) {
-        Future<JsonObject> answer = read.run(session, request);
+        Future<JsonObject> response = read.run(session, request);
         if (read.waits()) {
             waiting++;
-            return answer.onComplete(done -> waiting--);
+            return response.onComplete(done -> waiting--);
         }
-        return answer;
+        return response;
     }
 }

@@ -11,12 +11,12 @@
  *
  * <ul>
  *   <li>Every HTTP request, including WebSocket handshakes, must pass {@link HostOriginCheck}, and
- *       every answer has the headers of {@link AnswerHeaders}. Both happen before the path is
+ *       every response has the headers of {@link ResponseHeaders}. Both happen before the path is
  *       looked at.
  *   <li>Every request follows the published contract. The contract refuses nothing that the
  *       operations accept. They add the bounds that are settings, and what no portable pattern can
  *       say.
- *   <li>Every answer carries the id of its request.
+ *   <li>Every response carries the id of its request.
  * </ul>
  *
  * <p>Glossary: an <b>endpoint</b> handles one method of one path; the <b>contract</b> is the

@@ -14,11 +14,11 @@ import dev.carabiner.internal.gateway.RequestAuthenticator;
 import dev.carabiner.internal.gateway.ResponseBudget;
 import dev.carabiner.internal.gateway.Sender;
 import dev.carabiner.internal.gateway.TrustedProxies;
-import dev.carabiner.internal.gateway.http.AnswerHeaders;
 import dev.carabiner.internal.gateway.http.CrossOrigin;
 import dev.carabiner.internal.gateway.http.GatewaySecurity;
 import dev.carabiner.internal.gateway.http.HeaderCheck;
 import dev.carabiner.internal.gateway.http.HostOriginCheck;
+import dev.carabiner.internal.gateway.http.ResponseHeaders;
 import dev.carabiner.internal.protocol.BadRequests;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
@@ -52,7 +52,7 @@ final class EntryChecks {
 
     /**
      * Exempt from rate limits and authentication: orchestrators probe here, and restart members
-     * that do not answer.
+     * that do not respond.
      */
     private static final String PROBES = "health";
 
@@ -108,7 +108,7 @@ final class EntryChecks {
         }
     }
 
-    /** Adds the answer to paths that no route has taken. Call this after all routes are added. */
+    /** Adds the response to paths that no route has taken. Call this after all routes are added. */
     void mountEnd(Router router) {
         router.route().handler(context -> exchange(context.request()).fail(unknown(context)));
     }
@@ -202,7 +202,7 @@ final class EntryChecks {
     private void begin(RoutingContext context) {
         HttpServerRequest request = context.request();
         HttpConnection connection = request.connection();
-        AnswerHeaders.put(request.response());
+        ResponseHeaders.put(request.response());
         crossOrigin.put(request);
         Exchange.name(request, ids);
         context.addEndHandler(over -> {
@@ -213,7 +213,7 @@ final class EntryChecks {
         });
     }
 
-    /** Returns whether the request may go on. If not, it needs no answer. */
+    /** Returns whether the request may go on. If not, it needs no response. */
     private boolean isTaken(HttpServerRequest request) {
         if (own.isPresent() && !own.get().begin(request.connection())) {
             return false;
@@ -327,14 +327,14 @@ final class EntryChecks {
         }
     }
 
-    /** Answers a request that the decoder could not read. */
+    /** Responds to a request that the decoder could not read. */
     void refuseUnreadable(HttpServerRequest request) {
         Exchange.name(request, ids);
         request.response()
                 .endHandler(answered -> observer.responded(request.response().getStatusCode()));
         Throwable cause = request.decoderResult().cause();
-        AnswerHeaders.put(request.response());
-        // The server closes the connection after this answer, because it cannot know where the next
+        ResponseHeaders.put(request.response());
+        // The server closes the connection after this response, because it cannot know where the next
         // request would begin.
         Exchange exchange = exchange(request);
         if (cause instanceof TooLongHttpHeaderException) {

@@ -76,7 +76,7 @@ final class GatewaysVerticle extends VerticleBase {
     /** What every router is built of. */
     private record Routers(GatewayRouter router, Authenticator authenticator) {}
 
-    /** What the member's own server answers with. */
+    /** What the member's own server responds with. */
     private record OwnRoutes(EntryChecks checks, Router router) {}
 
     GatewaysVerticle(

@@ -67,7 +67,7 @@ public final class BridgeGateway {
                 && !"0".equals(exchange.request().getHeader("Content-Length"))) {
             exchange.fail(BadRequests.because("body", "some", "none"));
         } else {
-            exchange.answer(new JsonObject()
+            exchange.respond(new JsonObject()
                     .put("websocket", true)
                     .put("cookie_needed", false)
                     .put("origins", List.of("*:*")) // Required by the protocol; the Origin check decides.

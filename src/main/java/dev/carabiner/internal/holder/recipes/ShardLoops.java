@@ -59,10 +59,10 @@ public final class ShardLoops implements ShardWork, Closeable {
 
     @Override
     public Future<Void> close() {
-        Promise<Void> answer = Promise.promise();
-        Contexts.run(context, calls.watchClose(answer::tryComplete), () -> {});
-        closeAll().onComplete(over -> answer.tryComplete());
-        return answer.future();
+        Promise<Void> response = Promise.promise();
+        Contexts.run(context, calls.watchClose(response::tryComplete), () -> {});
+        closeAll().onComplete(over -> response.tryComplete());
+        return response.future();
     }
 
     private Future<Void> closeAll() {

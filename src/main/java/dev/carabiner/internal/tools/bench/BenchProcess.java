@@ -21,7 +21,7 @@ import java.util.concurrent.TimeoutException;
  */
 final class BenchProcess implements AutoCloseable {
     /** Longer than the longest round, than a start, and than it takes to serve a long queue. */
-    private static final Duration ANSWER_TIMEOUT = Duration.ofMinutes(4);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofMinutes(4);
 
     private static final long END_TIMEOUT_SECONDS = 5;
     /** Higher exit statuses are this number and that of a signal. */
@@ -29,7 +29,7 @@ final class BenchProcess implements AutoCloseable {
 
     private final Process process;
     private final Writer orders;
-    private volatile Promise<JsonObject> answer = Promise.promise();
+    private volatile Promise<JsonObject> response = Promise.promise();
     private volatile String lastWords = "";
     private volatile Optional<String> end = Optional.empty();
 
@@ -38,7 +38,7 @@ final class BenchProcess implements AutoCloseable {
         this.orders = process.outputWriter(StandardCharsets.UTF_8);
     }
 
-    /** @param builder of a process whose standard output may carry other lines than answers */
+    /** @param builder of a process whose standard output may carry other lines than responses */
     static BenchProcess start(ProcessBuilder builder) throws IOException {
         BenchProcess started = new BenchProcess(builder.start());
         Thread reader = new Thread(started::read, "carabiner-bench-process");
@@ -51,10 +51,10 @@ final class BenchProcess implements AutoCloseable {
         try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
             lines.lines().forEach(this::heard);
         } catch (IOException | UncheckedIOException closed) {
-            // The process has ended, or will: it cannot answer any more.
+            // The process has ended, or will: it cannot respond any more.
         }
         end = Optional.of(awaitEnd());
-        end.map(IllegalStateException::new).ifPresent(answer::tryFail);
+        end.map(IllegalStateException::new).ifPresent(response::tryFail);
     }
 
     /**
@@ -67,23 +67,23 @@ final class BenchProcess implements AutoCloseable {
     }
 
     private void heard(String line) {
-        int start = line.indexOf(Orders.ANSWER);
+        int start = line.indexOf(Orders.RESPONSE);
         if (start < 0) {
             lastWords = line.isBlank() || Character.isWhitespace(line.charAt(0)) ? lastWords : line;
             return;
         }
-        JsonObject said = new JsonObject(line.substring(start + Orders.ANSWER.length()));
+        JsonObject said = new JsonObject(line.substring(start + Orders.RESPONSE.length()));
         if (said.containsKey(Orders.FAILURE)) {
-            answer.tryFail(new IllegalStateException(said.getString(Orders.FAILURE)));
+            response.tryFail(new IllegalStateException(said.getString(Orders.FAILURE)));
         } else {
-            answer.tryComplete(said);
+            response.tryComplete(said);
         }
     }
 
-    /** Gives an order. The order before must have its answer. */
+    /** Gives an order. The order before must have its response. */
     Future<JsonObject> tell(JsonObject order) {
         Promise<JsonObject> expected = Promise.promise();
-        answer = expected;
+        response = expected;
         try {
             orders.write(order.encode() + "\n");
             orders.flush();
@@ -94,24 +94,24 @@ final class BenchProcess implements AutoCloseable {
         return expected.future();
     }
 
-    /** Gives an order, and waits for the answer. */
+    /** Gives an order, and waits for the response. */
     @CanIgnoreReturnValue
     JsonObject ask(JsonObject order) throws TimeoutException {
         try {
             return await(tell(order));
         } catch (TimeoutException silent) {
-            close(); // A late answer would pass for that to the next order.
+            close(); // A late response would pass for that to the next order.
             throw silent;
         }
     }
 
     @CanIgnoreReturnValue
-    static <T> T await(Future<T> answer) throws TimeoutException {
+    static <T> T await(Future<T> response) throws TimeoutException {
         try {
-            return answer.await(ANSWER_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+            return response.await(RESPONSE_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (TimeoutException silent) {
             TimeoutException explained =
-                    new TimeoutException("no response from a member after " + ANSWER_TIMEOUT.toSeconds() + " s");
+                    new TimeoutException("no response from a member after " + RESPONSE_TIMEOUT.toSeconds() + " s");
             explained.initCause(silent);
             throw explained;
         }

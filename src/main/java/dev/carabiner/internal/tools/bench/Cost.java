@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 
 /** Measures what processes use, together with the servers that they have started. */
 final class Cost {
-    /** The fields of an answer that are figures as they are. */
+    /** The fields of a response that are figures as they are. */
     private static final Map<String, Figure> REPORTED_FIGURES = Map.of(
             "p50",
             Figure.P50,
@@ -141,16 +141,16 @@ final class Cost {
     }
 
     private static List<JsonObject> allocated(List<BenchProcess> processes) throws TimeoutException {
-        List<JsonObject> answers = new ArrayList<>();
+        List<JsonObject> responses = new ArrayList<>();
         for (BenchProcess process : processes) {
-            answers.add(process.ask(Order.ALLOCATED.json()));
+            responses.add(process.ask(Order.ALLOCATED.json()));
         }
-        return answers;
+        return responses;
     }
 
     private static long sum(List<JsonObject> allocated) {
         return allocated.stream()
-                .mapToLong(answer -> answer.getLong("allocated"))
+                .mapToLong(response -> response.getLong("allocated"))
                 .sum();
     }
 

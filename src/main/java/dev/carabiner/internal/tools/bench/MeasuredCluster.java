@@ -55,7 +55,7 @@ final class MeasuredCluster implements AutoCloseable {
         return List.copyOf(members);
     }
 
-    /** Gives all members an order at once, and waits for their answers. */
+    /** Gives all members an order at once, and waits for their responses. */
     void askAll(JsonObject order) throws TimeoutException {
         BenchProcess.await(
                 Future.join(members.stream().map(member -> member.tell(order)).toList()));

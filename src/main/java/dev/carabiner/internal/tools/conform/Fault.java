@@ -12,7 +12,7 @@ import java.util.Locale;
  * @param on the operation that it befalls, {@code connect} for a handshake, or {@code granted} for
  *     a time after the first grant
  * @param times how many requests it befalls; later ones get the next fault for the same operation
- * @param millis how long the answer is late, or how long after the grant it happens
+ * @param millis how long the response is late, or how long after the grant it happens
  * @param code the close code
  * @param error the error that is answered
  */
@@ -27,11 +27,11 @@ record Fault(String on, int times, Kind kind, long millis, int code, String erro
         LOSE,
         /** Does not even carry the request out. */
         IGNORE,
-        /** Answers an error, and has done nothing. */
+        /** Responds with an error, and has done nothing. */
         REFUSE,
-        /** Answers an error, but has carried the request out. */
+        /** Responds with an error, but has carried the request out. */
         DENY,
-        /** Carries the request out, and closes the socket with a code instead of an answer. */
+        /** Carries the request out, and closes the socket with a code instead of a response. */
         CLOSE,
         /** The same, but the connection breaks without a close frame. */
         BREAK,

@@ -50,7 +50,7 @@ final class ScriptedLock {
     /** A lease, and the socket that acquired or renewed it last. */
     record Held(LeaseId leaseId, long token, AcquireArgs request, Duration ttl, long until, int socket) {}
 
-    private record Wait(LeaseId leaseId, AcquireArgs request, int socket, long since, Promise<JsonObject> answer) {
+    private record Wait(LeaseId leaseId, AcquireArgs request, int socket, long since, Promise<JsonObject> response) {
         long until() {
             return since + request.maxWait().toMillis();
         }
@@ -82,7 +82,7 @@ final class ScriptedLock {
         if (args.maxWait().isZero() && queue.remove(wait)) {
             return failed(ErrorCode.HELD, name + " is held");
         }
-        return wait.answer.future();
+        return wait.response.future();
     }
 
     /** Ends what is over, and grants what can be granted. */
@@ -99,7 +99,7 @@ final class ScriptedLock {
                 if (queue.stream().noneMatch(other -> other.leaseId.equals(wait.leaseId))) {
                     ended.add(wait.leaseId);
                 }
-                wait.answer.fail(new OperationFailure(ErrorCode.TIMEOUT, name + " was not granted in time"));
+                wait.response.fail(new OperationFailure(ErrorCode.TIMEOUT, name + " was not granted in time"));
             }
         }
     }
@@ -109,7 +109,7 @@ final class ScriptedLock {
         Held lease = new Held(wait.leaseId, token, wait.request, ttl, now + ttl.toMillis(), wait.socket);
         held = Optional.of(lease);
         changed(lease, "held", "granted");
-        wait.answer.complete(Granted.toJson(new Grant(
+        wait.response.complete(Granted.toJson(new Grant(
                 wait.request.toRequest(wait.leaseId, ""), new FencingToken(token), ttl.toMillis(), now - wait.since)));
     }
 
@@ -146,7 +146,7 @@ final class ScriptedLock {
                 .toList();
         end(args.leaseId(), "released");
         queue.removeAll(waits);
-        waits.forEach(wait -> wait.answer.fail(new OperationFailure(ErrorCode.LOST, "the wait was cancelled")));
+        waits.forEach(wait -> wait.response.fail(new OperationFailure(ErrorCode.LOST, "the wait was cancelled")));
         boolean cancelled = token.isPresent() || !waits.isEmpty();
         return Future.succeededFuture(new Cancelled(name, args.leaseId(), cancelled, token).toJson());
     }

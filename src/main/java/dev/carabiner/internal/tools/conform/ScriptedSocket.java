@@ -128,18 +128,18 @@ final class ScriptedSocket {
         }
         Future<JsonObject> refused = Future.failedFuture(fault.failure());
         if (fault.kind() == Fault.Kind.REFUSE) {
-            answer(request, refused);
+            respond(request, refused);
             return;
         }
         Future<JsonObject> outcome = carryOut(request);
         switch (fault.kind()) {
             case DELAY ->
                 outcome.onComplete(
-                        done -> vertx.setTimer(Math.max(1, fault.millis()), late -> answer(request, outcome)));
+                        done -> vertx.setTimer(Math.max(1, fault.millis()), late -> respond(request, outcome)));
             case LOSE -> {}
-            case DENY -> answer(request, refused);
+            case DENY -> respond(request, refused);
             case CLOSE, BREAK, HANG -> end(fault);
-            default -> outcome.onComplete(done -> answer(request, outcome));
+            default -> outcome.onComplete(done -> respond(request, outcome));
         }
     }
 
@@ -178,20 +178,20 @@ final class ScriptedSocket {
     }
 
     /** @param outcome complete */
-    private void answer(RequestFrame request, Future<JsonObject> outcome) {
+    private void respond(RequestFrame request, Future<JsonObject> outcome) {
         if (!socket.isServing()) {
             return;
         }
-        JsonObject answer =
+        JsonObject response =
                 new JsonObject().put("id", request.id().orElse(null)).put("ok", outcome.succeeded());
         if (outcome.succeeded()) {
-            answer.put("result", outcome.result());
+            response.put("result", outcome.result());
             log(request, "", outcome.result());
         } else if (outcome.cause() instanceof OperationFailure failure) {
-            answer.put("error", failure.toJson());
+            response.put("error", failure.toJson());
             log(request, failure.code().label(), failure.toJson());
         }
-        send(answer);
+        send(response);
         if (outcome.succeeded() && request.op().equals(AUTH)) {
             admit(request.args().getString("token"));
         } else if (outcome.succeeded() && request.op().equals("lock.acquire")) {

@@ -38,10 +38,10 @@ final class HttpCaller implements DemoClient {
         // Ask for the body in the same chain that sends the request: a body that arrives before the
         // program asks for it is lost.
         return client.request(request)
-                .compose(open -> open.send(body.toBuffer()).compose(HttpCaller::answer));
+                .compose(open -> open.send(body.toBuffer()).compose(HttpCaller::result));
     }
 
-    private static Future<JsonObject> answer(HttpClientResponse response) {
+    private static Future<JsonObject> result(HttpClientResponse response) {
         return response.body().compose(body -> {
             JsonObject json = new JsonObject(body);
             return response.statusCode() == 200

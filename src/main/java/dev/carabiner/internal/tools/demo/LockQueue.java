@@ -32,7 +32,7 @@ final class LockQueue {
     private Future<Void> awaitLength(int length, int polls) {
         return worker.call("lock.get", lock())
                 .map(found -> found.getInteger("waiting") >= length)
-                .otherwise(false) // The owner may not answer for a moment.
+                .otherwise(false) // The owner may not respond for a moment.
                 .compose(reached -> reached || polls == 0
                         ? Future.succeededFuture()
                         : worker.pause(POLL_INTERVAL_MILLIS).compose(paused -> awaitLength(length, polls - 1)));

@@ -50,32 +50,33 @@ final class SocketCaller implements DemoClient {
 
     @Override
     public Future<JsonObject> call(String op, JsonObject args) {
-        Promise<JsonObject> answer = Promise.promise();
+        Promise<JsonObject> response = Promise.promise();
         context.runOnContext(now -> {
             int id = ++lastId;
-            unanswered.put(id, answer);
+            unanswered.put(id, response);
             JsonObject frame = new JsonObject().put("id", id).put("op", op).put("args", args);
-            socket.writeTextMessage(frame.encode()).onFailure(answer::tryFail);
+            socket.writeTextMessage(frame.encode()).onFailure(response::tryFail);
         });
-        return answer.future();
+        return response.future();
     }
 
     private void onFrame(String text) {
         JsonObject frame = new JsonObject(text);
-        Promise<JsonObject> answer = unanswered.remove(frame.getInteger("id", 0));
-        if (answer == null) {
+        Promise<JsonObject> response = unanswered.remove(frame.getInteger("id", 0));
+        if (response == null) {
             return; // An event, such as lock.lost.
         }
         if (frame.getBoolean("ok", false)) {
-            answer.tryComplete(frame.getJsonObject("result"));
+            response.tryComplete(frame.getJsonObject("result"));
         } else {
-            answer.tryFail(CallFailure.of(frame.getJsonObject("error")));
+            response.tryFail(CallFailure.of(frame.getJsonObject("error")));
         }
     }
 
     private void fail() {
         List.copyOf(unanswered.values())
-                .forEach(answer -> answer.tryFail(new IllegalStateException(gateway() + ": the socket was closed")));
+                .forEach(
+                        response -> response.tryFail(new IllegalStateException(gateway() + ": the socket was closed")));
         unanswered.clear();
     }
 }

@@ -5,7 +5,7 @@ import io.vertx.core.json.JsonObject;
 
 /** Performs orders with a software that has started. */
 public interface Driver {
-    /** Returns the answer to an order. Is called on no event loop, with one order at a time. */
+    /** Returns the response to an order. Is called on no event loop, with one order at a time. */
     Future<JsonObject> perform(JsonObject order);
 
     /** Starts a software. */

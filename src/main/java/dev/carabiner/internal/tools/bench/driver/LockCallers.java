@@ -37,7 +37,7 @@ public final class LockCallers {
     /**
      * Runs a {@link ClosedLoop}. Each caller has locks of its own, unless the order has
      * {@code names} for them. If it names a {@code hot} lock, all contend for that one, and keep it
-     * for {@code holdMillis}. The answer then also has the {@code worstWait} over the mean wait, how
+     * for {@code holdMillis}. The response then also has the {@code worstWait} over the mean wait, how
      * many waits were {@code overtaken} by a later one, and the most {@code holders} at once.
      *
      * @param lockers gives the locker of each caller

@@ -2,13 +2,13 @@ package dev.carabiner.internal.tools.bench.driver;
 
 import io.vertx.core.json.JsonObject;
 
-/** What the bench can tell a process. Each constant names the fields of the order and its answer. */
+/** What the bench can tell a process. Each constant names the fields of the order and its response. */
 public enum Order {
     /** Starts the software. The fields depend on the driver. */
     START,
-    /** Answers with the bytes that the JVM has {@code allocated} so far, and the same {@code byThread}. */
+    /** Responds with the bytes that the JVM has {@code allocated} so far, and the same {@code byThread}. */
     ALLOCATED,
-    /** Collects the garbage, and answers with the bytes of {@code heap} and the {@code threads}. */
+    /** Collects the garbage, and responds with the bytes of {@code heap} and the {@code threads}. */
     WEIGH,
     /** Acquires and releases locks through an {@code api}: see {@link LockCallers#run}. */
     CYCLE,
@@ -32,7 +32,7 @@ public enum Order {
      * serves locks.
      */
     DESCRIBE,
-    /** Answers with {@code count} {@code names} of locks in one shard, which the member owns. */
+    /** Responds with {@code count} {@code names} of locks in one shard, which the member owns. */
     NAME_LOCKS,
     /** Acquires {@code count} more leases in that shard, and keeps them without renewals. */
     FILL_SHARD,
@@ -44,7 +44,7 @@ public enum Order {
     USE_ONCE,
     /** Holds the lock of that {@code name}, and lets {@code count} callers wait for it. */
     QUEUE,
-    /** Releases that lock, and answers with the {@code nanos} until all callers have had it. */
+    /** Releases that lock, and responds with the {@code nanos} until all callers have had it. */
     GRANT_ALL;
 
     private static final String FIELD = "order";

@@ -11,12 +11,12 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 
-/** The line protocol of the bench: each order is one JSON object in a line, and so is each answer. */
+/** The line protocol of the bench: each order is one JSON object in a line, and so is each response. */
 public final class Orders {
-    /** Stands before each answer, because libraries and the JVM may print lines of their own. */
-    public static final String ANSWER = "answer ";
+    /** Stands before each response, because libraries and the JVM may print lines of their own. */
+    public static final String RESPONSE = "answer ";
 
-    /** The field of an answer that says why the order failed. */
+    /** The field of a response that says why the order failed. */
     public static final String FAILURE = "failure";
 
     private final Driver.Starter starter;
@@ -30,13 +30,13 @@ public final class Orders {
     }
 
     /** Follows the orders on standard input. Ends the process when the bench closes it, or dies. */
-    public static void serve(Consumer<String> answers, Driver.Starter starter) throws IOException {
-        follow(new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)), answers, starter);
+    public static void serve(Consumer<String> responses, Driver.Starter starter) throws IOException {
+        follow(new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)), responses, starter);
         // No shutdown hook may keep this process and its ports.
         Runtime.getRuntime().halt(0);
     }
 
-    static void follow(BufferedReader lines, Consumer<String> answers, Driver.Starter starter) throws IOException {
+    static void follow(BufferedReader lines, Consumer<String> responses, Driver.Starter starter) throws IOException {
         Orders orders = new Orders(starter);
         // This thread only reads. Otherwise it would notice the end of the bench late.
         Executor worker = Executors.newSingleThreadExecutor(task -> {
@@ -48,7 +48,7 @@ public final class Orders {
             JsonObject order = new JsonObject(line);
             worker.execute(() -> orders.perform(order)
                     .otherwise(failure -> new JsonObject().put(FAILURE, reason(failure)))
-                    .onSuccess(answer -> answers.accept(ANSWER + answer.encode())));
+                    .onSuccess(response -> responses.accept(RESPONSE + response.encode())));
         }
     }
 

@@ -28,7 +28,7 @@ record RegisterLoad(ClusterMember member, VertxRegisters registers) implements D
     /** An election, or a machine that is too busy for some seconds, must not end the bench. */
     private static final int ATTEMPTS = 5;
 
-    /** Completes once the registers answer. */
+    /** Completes once the registers respond. */
     static Future<RegisterLoad> start(CarabinerOptions options) {
         CarabinerClusterManager manager =
                 new CarabinerClusterManager(options.with("locks.shards", Integer.toString(MOST_CALLERS)));

@@ -61,7 +61,7 @@ final class AcquireRules {
     private Optional<Long> endOf(String leaseId) {
         Optional<Long> answered = all.stream()
                 .filter(one -> one.isFor(leaseId) && isEnd(one))
-                .map(one -> one.answer().orElseThrow().at())
+                .map(one -> one.response().orElseThrow().at())
                 .filter(at -> acquires.stream().noneMatch(one -> one.isFor(leaseId) && one.isOpenAt(at)))
                 .findFirst();
         return answered.or(() -> transcript
@@ -145,8 +145,8 @@ final class AcquireRules {
         }
         long granted = acquire.at() + acquire.result("waited");
         boolean ended = all.stream()
-                .filter(one -> one.isFor(acquire.leaseId()) && one.answer().isPresent())
-                .filter(one -> one.answer().orElseThrow().at() >= granted)
+                .filter(one -> one.isFor(acquire.leaseId()) && one.response().isPresent())
+                .filter(one -> one.response().orElseThrow().at() >= granted)
                 .anyMatch(one -> isEnd(one) || one.failedWith("lost"));
         findings.check(
                 Rule.L4,

@@ -63,7 +63,7 @@ final class CredentialRules {
         auths.stream()
                 .filter(auth -> auth.failedWith("unauthenticated", "forbidden"))
                 .map(auth -> new Shown(
-                        auth.answer().orElseThrow().at(),
+                        auth.response().orElseThrow().at(),
                         auth.socket(),
                         inRequest(auth).credential()))
                 .forEach(refusals::add);

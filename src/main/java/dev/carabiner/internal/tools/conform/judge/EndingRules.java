@@ -13,7 +13,7 @@ final class EndingRules {
         List<JudgedRequest> endings = transcript.requests("lock.release", "lock.cancel");
         for (JudgedRequest ending : endings) {
             Optional<Long> since = ending.failedWith("too_many")
-                    ? ending.answer().map(Entry.Answered::at)
+                    ? ending.response().map(Entry.Answered::at)
                     : ending.unknownSince(transcript.over());
             List<JudgedRequest> same =
                     endings.stream().filter(one -> one.isFor(ending.leaseId())).toList();
@@ -23,7 +23,7 @@ final class EndingRules {
                         Rule.L5,
                         same.stream().anyMatch(one -> one.at() > ending.at()) || endsWithSocket(transcript, ending),
                         () -> ending + " was "
-                                + ending.answer()
+                                + ending.response()
                                         .map(one -> "answered " + one.error())
                                         .orElse("not answered")
                                 + " (expected: the same request again)");

@@ -56,7 +56,7 @@ record HeldPeriod(Reported start, JudgedRequest grant, Optional<Reported> stop, 
     }
 
     private static long knownAt(JudgedRequest request) {
-        return request.answer().map(Answered::at).orElseThrow();
+        return request.response().map(Answered::at).orElseThrow();
     }
 
     String leaseId() {
@@ -88,10 +88,10 @@ record HeldPeriod(Reported start, JudgedRequest grant, Optional<Reported> stop, 
     Optional<Long> loss(Transcript transcript) {
         Stream<Long> events =
                 transcript.all(EventSent.class).stream().filter(this::isLoss).map(EventSent::at);
-        Stream<Long> answers = transcript.requests("lock.renew").stream()
+        Stream<Long> responses = transcript.requests("lock.renew").stream()
                 .filter(one -> one.isFor(leaseId()) && one.failedWith("lost"))
                 .map(HeldPeriod::knownAt);
-        return Stream.concat(events, answers).min(Comparator.naturalOrder());
+        return Stream.concat(events, responses).min(Comparator.naturalOrder());
     }
 
     boolean isLoss(EventSent event) {

@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /** The rules for the end of a lease (H1, H2, H4), and for its token (H6). */
 final class HoldingRules {
-    /** An answer that took longer than this shows from where the client counts. */
+    /** A response that took longer than this shows from where the client counts. */
     private static final long LATE = 2 * TOLERANCE;
 
     private final Transcript transcript;
@@ -84,9 +84,9 @@ final class HoldingRules {
         long stop = stopOf(period);
         boolean late = last.known() - last.from() > LATE;
         if (stop > last.end() + TOLERANCE) {
-            boolean countsFromAnswer = late && stop <= last.known() + last.ttl() + TOLERANCE;
+            boolean countsFromResponse = late && stop <= last.known() + last.ttl() + TOLERANCE;
             findings.check(
-                    countsFromAnswer ? Rule.H1 : Rule.H4,
+                    countsFromResponse ? Rule.H1 : Rule.H4,
                     false,
                     () -> "the client " + heldUntil(period) + " (expected: it stops by " + seconds(last.end()) + ", "
                             + last.ttl() + " ms after the grant or renewal of " + seconds(last.from()) + ")");

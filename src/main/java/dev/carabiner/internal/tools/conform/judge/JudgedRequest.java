@@ -11,9 +11,9 @@ import java.util.Set;
  *
  * @param closed when its socket ended; empty if it did not
  */
-record JudgedRequest(Asked asked, Optional<Answered> answer, Optional<Long> closed) {
-    /** How long after its wait an answer is late. */
-    private static final long ANSWER_TIMEOUT = 4_000;
+record JudgedRequest(Asked asked, Optional<Answered> response, Optional<Long> closed) {
+    /** How long after its wait a response is late. */
+    private static final long RESPONSE_TIMEOUT = 4_000;
 
     private static final Set<String> INDETERMINATE = Set.of("unavailable", "internal");
 
@@ -47,7 +47,7 @@ record JudgedRequest(Asked asked, Optional<Answered> answer, Optional<Long> clos
 
     /** A number in the result; 0 if there is none. */
     long result(String field) {
-        return answer.map(one -> numberIn(one.result(), field)).orElse(0L);
+        return response.map(one -> numberIn(one.result(), field)).orElse(0L);
     }
 
     static long numberIn(Map<String, Object> json, String field) {
@@ -55,27 +55,27 @@ record JudgedRequest(Asked asked, Optional<Answered> answer, Optional<Long> clos
     }
 
     boolean succeeded() {
-        return answer.filter(one -> one.error().isEmpty()).isPresent();
+        return response.filter(one -> one.error().isEmpty()).isPresent();
     }
 
     boolean failedWith(String... codes) {
-        return answer.filter(one -> Set.of(codes).contains(one.error())).isPresent();
+        return response.filter(one -> Set.of(codes).contains(one.error())).isPresent();
     }
 
     /** Whether it was still unanswered at this time. */
     boolean isOpenAt(long time) {
-        return at() <= time && answer.map(one -> one.at() > time).orElse(true);
+        return at() <= time && response.map(one -> one.at() > time).orElse(true);
     }
 
     /**
      * Since when the client must take it that the outcome is unknown; empty if it knows the
-     * outcome, or the answer is not late yet.
+     * outcome, or the response is not late yet.
      */
     Optional<Long> unknownSince(long over) {
-        if (answer.isPresent()) {
-            return answer.filter(one -> INDETERMINATE.contains(one.error())).map(Answered::at);
+        if (response.isPresent()) {
+            return response.filter(one -> INDETERMINATE.contains(one.error())).map(Answered::at);
         }
-        long late = at() + number("wait") + ANSWER_TIMEOUT;
+        long late = at() + number("wait") + RESPONSE_TIMEOUT;
         return Optional.of(Math.min(late, closed.orElse(over))).filter(since -> since <= over);
     }
 

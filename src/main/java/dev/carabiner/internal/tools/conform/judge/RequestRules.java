@@ -55,8 +55,8 @@ final class RequestRules {
 
     /** Clients without the event {@code welcome} may find the longest wait by trying. */
     private static void judgeForm(JudgedRequest request, Findings findings) {
-        String message = request.answer()
-                .map(answer -> String.valueOf(answer.result().get("message")))
+        String message = request.response()
+                .map(response -> String.valueOf(response.result().get("message")))
                 .orElse("");
         if (request.failedWith("bad_request") && !message.startsWith("wait:")) {
             findings.check(Rule.C2, false, () -> "the member refused " + request + ": " + message);

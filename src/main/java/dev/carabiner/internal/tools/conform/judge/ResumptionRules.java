@@ -45,7 +45,7 @@ final class ResumptionRules {
         for (JudgedRequest open : requests) {
             if (open.socket() < next.socket()
                     && open.at() < next.at()
-                    && open.answer().isEmpty()) {
+                    && open.response().isEmpty()) {
                 judgeOpen(open, next);
             }
         }
@@ -67,8 +67,8 @@ final class ResumptionRules {
         boolean isGone = requests.stream()
                 .anyMatch(one -> one.isFor(open.leaseId())
                         && one.at() > open.at()
-                        && one.answer().isPresent()
-                        && one.answer().get().at() <= next.at());
+                        && one.response().isPresent()
+                        && one.response().get().at() <= next.at());
         if (open.op().equals("lock.acquire") && !isGone) {
             findings.check(
                     Rule.R2,

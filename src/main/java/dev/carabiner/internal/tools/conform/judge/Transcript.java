@@ -49,10 +49,10 @@ public record Transcript(Task task, Rule about, Set<Report> ends, Set<String> sp
     }
 
     private JudgedRequest judged(Asked asked) {
-        Optional<Answered> answer = first(
+        Optional<Answered> response = first(
                 Answered.class,
                 one -> one.socket() == asked.socket() && one.id().equals(asked.id()) && one.at() >= asked.at());
-        return new JudgedRequest(asked, answer, closing(asked.socket()).map(Closed::at));
+        return new JudgedRequest(asked, response, closing(asked.socket()).map(Closed::at));
     }
 
     /**
@@ -61,9 +61,9 @@ public record Transcript(Task task, Rule about, Set<Report> ends, Set<String> sp
      */
     boolean isOpen(Asked request, Asked later) {
         return entries.subList(entries.indexOf(request), entries.lastIndexOf(later)).stream()
-                .noneMatch(entry -> entry instanceof Answered answer
-                        && answer.socket() == request.socket()
-                        && answer.id().equals(request.id()));
+                .noneMatch(entry -> entry instanceof Answered response
+                        && response.socket() == request.socket()
+                        && response.id().equals(request.id()));
     }
 
     Optional<Closed> closing(int socket) {

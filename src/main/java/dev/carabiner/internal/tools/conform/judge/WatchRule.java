@@ -19,7 +19,7 @@ final class WatchRule {
                 .filter(request -> names(request, lock))
                 .toList();
         for (JudgedRequest read : reads) {
-            long due = read.answer().map(Answered::at).orElse(read.at()) + READ_INTERVAL_MILLIS + TOLERANCE;
+            long due = read.response().map(Answered::at).orElse(read.at()) + READ_INTERVAL_MILLIS + TOLERANCE;
             if (read.succeeded() && isWatchedUntil(transcript, read, due)) {
                 findings.check(
                         Rule.R5,

@@ -8,7 +8,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
 /**
- * Sets the date and the security headers of every answer. They are set before any other work on the request, so
+ * Sets the date and the security headers of every response. They are set before any other work on the request, so
  * that no route can forget them; a route may override them.
  *
  * <p>There is no {@code Strict-Transport-Security}. It applies to a host name with all its ports,
@@ -16,7 +16,7 @@ import java.util.Locale;
  * clear-text port to which a browser could be lured. The owner of a whole host name can add the
  * header at the proxy.
  */
-public final class AnswerHeaders {
+public final class ResponseHeaders {
     /** Documents are data: a browser must not run them, frame them, or load anything for them. */
     private static final String DATA_POLICY = "default-src 'none'; frame-ancestors 'none'";
     /** The member's own pages: scripts, styles and images from this member, nothing inline. */
@@ -32,7 +32,7 @@ public final class AnswerHeaders {
 
     private record Second(long number, String text) {}
 
-    private AnswerHeaders() {}
+    private ResponseHeaders() {}
 
     private static String date() {
         Instant now = Instant.now();

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the headers of every answer, and those for pages of other origins. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @ExtendWith(VertxExtension.class)
-class AnswerHeadersIT {
+class ResponseHeadersIT {
     private static final String APP = "https://app.example.org";
     private static final Map<String, String> ALWAYS = Map.of(
             "Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'",
