@@ -76,14 +76,16 @@ record AdminFile(Path root, FolderWriter writer, Findings findings) {
     private String withNewToken(List<String> urls) throws IOException {
         NewToken admin = NewToken.of(SUBJECT, List.of("admin"), Optional.empty());
         admin.addTo(root.resolve(ClusterFolder.TOKENS));
+        return text(urls, root.resolve(ClusterFolder.CA), admin.token());
+    }
+
+    static String text(List<String> urls, Path ca, String token) {
         return """
                 # Load this file with ". admin.env". Its token may do everything in the cluster.
                 export CARABINER_URL=%s
                 export CARABINER_CACERT=%s
                 export CARABINER_CREDENTIAL=%s
                 """.formatted(
-                        ShellWords.quote(String.join(",", urls)),
-                        ShellWords.quote(root.resolve(ClusterFolder.CA).toString()),
-                        ShellWords.quote(admin.token()));
+                ShellWords.quote(String.join(",", urls)), ShellWords.quote(ca.toString()), ShellWords.quote(token));
     }
 }

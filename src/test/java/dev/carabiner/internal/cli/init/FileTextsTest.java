@@ -15,8 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 class FileTextsTest {
     private static final Host HOST = new Host("null", "fd00::1");
-    private static final Layout USUAL =
-            new Layout("shop", List.of(), Path.of("/etc/carabiner"), Path.of("/var/lib/carabiner"));
     private static final Layout ODD = new Layout(
             "#\"\\:%s", List.of("*.example.org"), Path.of("/srv/it's #1/{name}"), Path.of("/srv/100% {name}"));
 
@@ -44,21 +42,22 @@ class FileTextsTest {
 
     @Test
     void unit_withDataUnderVarLib_letsSystemdCreateIt() {
-        assertThat(FileTexts.unit(HOST, USUAL))
+        assertThat(UnitText.plain(Path.of("/etc/carabiner"), Path.of("/var/lib/carabiner")))
                 .contains("\nStateDirectory=carabiner\n", " node --config /etc/carabiner/carabiner.yaml\n")
                 .doesNotContain("ReadWritePaths");
     }
 
     @Test
     void unit_withDataElsewhere_mayWriteThereAndQuotesPaths() {
-        assertThat(FileTexts.unit(HOST, ODD))
+        assertThat(UnitText.plain(Path.of("/srv/it's #1/null"), Path.of("/srv/100% null")))
                 .contains("\nReadWritePaths=\"/srv/100%% null\"\n", " --config \"/srv/it's #1/null/carabiner.yaml\"\n")
                 .doesNotContain("StateDirectory");
     }
 
     @Test
     void adminVariables_inAShell_areExported() throws Exception {
-        String script = FileTexts.adminVariables(List.of(HOST, new Host("b", "b.org")), Path.of("/it's $HOME"), "t");
+        String script =
+                AdminFile.text(List.of("https://" + HOST.at(8080), "https://b.org:8080"), Path.of("/it's $HOME"), "t");
 
         assertThat(ProgramRun.of(script + "env", Map.of(), "sh").output().lines())
                 .contains(
