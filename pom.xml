@@ -427,25 +427,6 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- The ring's benchmarks, and a ketama ring to measure against: its class for that needs nothing of what it brings. -->
-    <dependency>
-      <groupId>org.openjdk.jmh</groupId>
-      <artifactId>jmh-core</artifactId>
-      <version>${jmh.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>net.spy</groupId>
-      <artifactId>spymemcached</artifactId>
-      <version>${spymemcached.version}</version>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
   </dependencies>
 
   <build>
@@ -621,6 +602,9 @@
             <!-- Other string concatenation takes classes made at run time, and longer at each start. -->
             <arg>-XDstringConcat=inline</arg>
           </compilerArgs>
+          <testExcludes>
+            <testExclude>dev/carabiner/ring/bench/**</testExclude>
+          </testExcludes>
         </configuration>
       </plugin>
       <!-- Prepares the contract of the gateways: see ContractCompiler. -->
@@ -731,6 +715,12 @@
         <configuration>
           <!-- The last jar may have come from the classes of the profile unchecked. -->
           <forceCreation>true</forceCreation>
+          <!-- Only the build runs these. -->
+          <excludes>
+            <exclude>**/ClientJoiner*.class</exclude>
+            <exclude>**/ContractCompiler*.class</exclude>
+            <exclude>**/MessageContract*.class</exclude>
+          </excludes>
           <archive>
             <manifestEntries>
               <Automatic-Module-Name>dev.carabiner</Automatic-Module-Name>
@@ -1224,7 +1214,7 @@
                 <arg>-J-Xms600m</arg>
                 <arg>-XDstringConcat=inline</arg>
               </compilerArgs>
-              <testExcludes>
+              <testExcludes combine.children="append">
                 <testExclude>**/*IT.java</testExclude>
                 <testExclude>**/*Campaign.java</testExclude>
               </testExcludes>
@@ -1402,9 +1392,31 @@
       <properties>
         <bench.main>dev.carabiner.ring.bench.RingReport</bench.main>
         <bench.args/>
+        <test>dev/carabiner/ring/bench/*Test</test>
       </properties>
+      <dependencies>
+        <!-- The ring's benchmarks, and a ketama ring to measure against: its class for that needs nothing of what it brings. -->
+        <dependency>
+          <groupId>org.openjdk.jmh</groupId>
+          <artifactId>jmh-core</artifactId>
+          <version>${jmh.version}</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>net.spy</groupId>
+          <artifactId>spymemcached</artifactId>
+          <version>${spymemcached.version}</version>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
       <build>
-        <defaultGoal>test-compile</defaultGoal>
+        <defaultGoal>test</defaultGoal>
         <!-- A place of its own: classes that JMH generates have no business in the other build. -->
         <directory>${project.basedir}/target/bench</directory>
         <plugins>
@@ -1412,11 +1424,9 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <!-- Generated code is held to no rules, and the other build holds the rest to them. -->
+              <!-- Generated code is held to no rules. -->
               <compilerArgs combine.self="override"/>
-              <testIncludes>
-                <testInclude>dev/carabiner/ring/bench/**</testInclude>
-              </testIncludes>
+              <testExcludes combine.self="override"/>
               <proc combine.self="override"/>
               <annotationProcessorPaths>
                 <path>
@@ -1432,7 +1442,7 @@
             <artifactId>exec-maven-plugin</artifactId>
             <executions>
               <execution>
-                <phase>test-compile</phase>
+                <phase>test</phase>
                 <goals>
                   <goal>exec</goal>
                 </goals>
