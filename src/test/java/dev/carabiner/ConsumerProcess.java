@@ -1,10 +1,9 @@
 package dev.carabiner;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.carabiner.build.StartTimeout;
 import dev.carabiner.cluster.TestCluster;
+import dev.carabiner.internal.cli.ChildProcess;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,12 +24,10 @@ public final class ConsumerProcess implements AutoCloseable {
     /** A client has 10 s to connect. On a busy machine, its own event loop can need them to load classes. */
     private static final Pattern STARVED_CONNECT = Pattern.compile("(?:Exception|Failure): .*no connection to any of ");
 
-    private final Process process;
-    private final Path output;
+    private final ChildProcess process;
 
-    private ConsumerProcess(Process process, Path output) {
+    private ConsumerProcess(ChildProcess process) {
         this.process = process;
-        this.output = output;
     }
 
     /**
@@ -39,21 +36,18 @@ public final class ConsumerProcess implements AutoCloseable {
      * @param modules where the class is, and others whose libraries the application has too
      */
     static ConsumerProcess start(
-            Path directory, List<String> modules, Map<String, String> environment, String main, String... args)
-            throws IOException {
+            Path directory, List<String> modules, Map<String, String> environment, String main, String... args) {
         String classPath = modules.stream().map(ConsumerProcess::path).collect(Collectors.joining(File.pathSeparator));
         return start(directory, classPath, environment, main, args);
     }
 
     /** Starts a main class of one module with the libraries of another, in place of its own. */
-    static ConsumerProcess start(Path directory, String module, String libraries, String main, String... args)
-            throws IOException {
+    static ConsumerProcess start(Path directory, String module, String libraries, String main, String... args) {
         return start(directory, module, libraries(libraries), main, args);
     }
 
     /** The same, with these jars. */
-    static ConsumerProcess start(Path directory, String module, List<String> jars, String main, String... args)
-            throws IOException {
+    static ConsumerProcess start(Path directory, String module, List<String> jars, String main, String... args) {
         String classPath = BUILT.resolve(module).resolve("target/classes")
                 + File.pathSeparator
                 + String.join(File.pathSeparator, jars);
@@ -61,8 +55,7 @@ public final class ConsumerProcess implements AutoCloseable {
     }
 
     /** Starts a main class of the program or of the tests. */
-    static ConsumerProcess start(Path directory, Map<String, String> environment, Class<?> main, String... args)
-            throws IOException {
+    static ConsumerProcess start(Path directory, Map<String, String> environment, Class<?> main, String... args) {
         List<String> command = TestJvm.java(TestJvm.programAndTests());
         command.add(main.getName());
         command.addAll(List.of(args));
@@ -71,8 +64,7 @@ public final class ConsumerProcess implements AutoCloseable {
 
     /** Starts a main class with everything on the module path, and with no other flags for modules than these. */
     static ConsumerProcess startModular(
-            Path directory, String module, List<String> flags, Map<String, String> environment, String main)
-            throws IOException {
+            Path directory, String module, List<String> flags, Map<String, String> environment, String main) {
         List<String> command = TestJvm.java();
         command.removeIf(word -> word.startsWith("--add-"));
         command.addAll(flags);
@@ -89,8 +81,7 @@ public final class ConsumerProcess implements AutoCloseable {
     }
 
     private static ConsumerProcess start(
-            Path directory, String classPath, Map<String, String> environment, String main, String... args)
-            throws IOException {
+            Path directory, String classPath, Map<String, String> environment, String main, String... args) {
         List<String> command = TestJvm.java();
         // Log4j logs only errors unless it is told otherwise.
         command.addAll(List.of("-Dlog4j2.level=INFO", "-cp", classPath, main));
@@ -98,14 +89,11 @@ public final class ConsumerProcess implements AutoCloseable {
         return start(directory, command, environment);
     }
 
-    private static ConsumerProcess start(Path directory, List<String> command, Map<String, String> environment)
-            throws IOException {
-        Path output = Files.createTempFile(directory, "consumer", ".log");
-        ProcessBuilder builder =
-                new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
+    private static ConsumerProcess start(Path directory, List<String> command, Map<String, String> environment) {
+        ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().keySet().removeIf(name -> name.startsWith("CARABINER_"));
         builder.environment().putAll(environment);
-        return new ConsumerProcess(builder.start(), output);
+        return new ConsumerProcess(ChildProcess.start(directory, builder));
     }
 
     /** The jars that Maven puts on the class path of a module. */
@@ -123,9 +111,9 @@ public final class ConsumerProcess implements AutoCloseable {
     MatchResult await(Pattern wanted) {
         try {
             TestCluster.awaitUntil(
-                    wanted + " in " + output,
+                    wanted + " in the output",
                     TestJvm.TIMEOUT,
-                    () -> find(wanted).isPresent() || !process.isAlive());
+                    () -> find(wanted).isPresent() || !process.process().isAlive());
             return find(wanted).orElseThrow(() -> new AssertionError("ended without " + wanted + ": " + text()));
         } catch (AssertionError missing) {
             if (STARVED_CONNECT.matcher(text()).find()) {
@@ -145,22 +133,16 @@ public final class ConsumerProcess implements AutoCloseable {
 
     /** Sends a signal, such as {@code STOP}. */
     void signal(String name) throws IOException, InterruptedException {
-        assertThat(ProgramRun.of("", Map.of(), "sh", "-c", "kill -" + name + " " + process.pid())
-                        .status())
-                .isZero();
+        process.signal(name);
     }
 
     /** What the application has written so far. */
     String text() {
-        try {
-            return Files.readString(output);
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
+        return process.out().stream().map(line -> line + "\n").collect(Collectors.joining());
     }
 
     @Override
     public void close() {
-        process.destroyForcibly();
+        process.close();
     }
 }

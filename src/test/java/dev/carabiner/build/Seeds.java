@@ -10,9 +10,9 @@ public final class Seeds {
 
     private Seeds() {}
 
-    /** Returns how many seeds a simulation runs. The system property overrides both numbers. */
-    public static int count(String property, int sample, int all) {
-        return Integer.getInteger(property, SAMPLE ? sample : all);
+    /** Returns how many seeds a simulation runs. {@code -Dcarabiner.seeds=N} overrides both numbers. */
+    public static int count(int sample, int all) {
+        return Integer.getInteger("carabiner.seeds", SAMPLE ? sample : all);
     }
 
     /** Returns the seed of random inputs. {@code -Dcarabiner.fuzz.seed=N} repeats a run. */

@@ -2,26 +2,22 @@ package dev.carabiner.internal.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.carabiner.build.Seeds;
+import dev.carabiner.sim.SeedRange;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs the consensus through random faults. {@code -Dcarabiner.seed=S} repeats one run and
- * prints it.
+ * Runs the consensus through random faults.
  */
 class ConsensusSimulationTest {
-    private static final long FIRST = Long.getLong("carabiner.first", 1);
-    private static final long SEEDS = Seeds.count("carabiner.seeds", 4, 20);
+    private static final SeedRange SEEDS = SeedRange.of(4, 20);
 
     @Test
     @Tag("seeded")
     void anyFaults_allMembersSeeOneHistory() {
-        Long seed = Long.getLong("carabiner.seed");
-        if (seed != null) {
-            ConsensusSimulation one = new ConsensusSimulation(seed);
+        if (SEEDS.isReplay()) {
+            ConsensusSimulation one = new ConsensusSimulation(SEEDS.first());
             one.readAlong(System.out::println);
             System.out.println(one.run());
             return;
@@ -32,7 +28,7 @@ class ConsensusSimulationTest {
         AtomicLong leaves = new AtomicLong();
         AtomicLong operations = new AtomicLong();
         AtomicLong unknown = new AtomicLong();
-        LongStream.range(FIRST, FIRST + SEEDS).parallel().forEach(next -> {
+        SEEDS.assertClean(next -> {
             ConsensusSimulation.Tally tally = new ConsensusSimulation(next).run();
             generations.addAndGet(tally.generations());
             groups.addAndGet(tally.groups());
@@ -44,8 +40,14 @@ class ConsensusSimulationTest {
         System.out.printf(
                 "consensus simulation: %d runs, %d groups, %d generations, %d kills, %d leaves, %d operations, %d"
                         + " unknown%n",
-                SEEDS, groups.get(), generations.get(), kills.get(), leaves.get(), operations.get(), unknown.get());
-        assertThat(generations.get()).isGreaterThan(5 * SEEDS);
+                SEEDS.count(),
+                groups.get(),
+                generations.get(),
+                kills.get(),
+                leaves.get(),
+                operations.get(),
+                unknown.get());
+        assertThat(generations.get()).isGreaterThan(5L * SEEDS.count());
         assertThat(kills.get()).isPositive();
         assertThat(unknown.get()).isLessThan(operations.get() / 2);
     }

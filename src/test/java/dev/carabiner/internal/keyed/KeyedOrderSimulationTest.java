@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("seeded")
 final class KeyedOrderSimulationTest {
-    private static final int SEEDS = 40 * Seeds.count("carabiner.seeds", 5, 50);
+    private static final int SEEDS = 40 * Seeds.count(5, 50);
     private static final List<String> MEMBERS = List.of("a", "b", "c");
     private static final List<String> KEYS = List.of("k1", "k2", "k3");
 

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
  * exactly the living ones.
  */
 class MembershipSimulationTest {
-    private static final int SEEDS = Seeds.count("carabiner.seeds", 40, 400);
+    private static final int SEEDS = Seeds.count(40, 400);
 
     private static final Duration STORM = Duration.ofSeconds(25);
     private static final Duration HEALING = Duration.ofSeconds(12);

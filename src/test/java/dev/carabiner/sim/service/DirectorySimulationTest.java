@@ -2,43 +2,31 @@ package dev.carabiner.sim.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.carabiner.build.Seeds;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import dev.carabiner.sim.SeedRange;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Simulates clusters whose members have data directories and lose their power, and checks every
  * promise of the lock service. It takes the properties of {@link LockSimulationTest}.
  */
+@ExtendWith(Hushed.class)
 class DirectorySimulationTest {
-    private static final int SEEDS = Seeds.count("carabiner.seeds", 20, 100);
-    private static final long FIRST = Long.getLong("carabiner.first", 1);
-
-    @BeforeAll
-    static void hush() {
-        SimulationRun.hush();
-    }
-
-    @AfterAll
-    static void speak() {
-        SimulationRun.speak();
-    }
+    private static final SeedRange SEEDS = SeedRange.of(20, 100);
 
     @Test
     @Tag("seeded")
     void anyOutages_allPromisesHold() {
-        Long one = Long.getLong("carabiner.seed");
-        if (one != null) {
-            LockSimulation simulation = simulation(one);
+        if (SEEDS.isReplay()) {
+            LockSimulation simulation = simulation(SEEDS.first());
             simulation.scheduler().readAlong(System.out::println);
             try (SimulationRun run = new SimulationRun()) {
                 System.out.println(run.run(simulation));
             }
             return;
         }
-        SimulationTally tally = SimulationTally.of(SimulationTally.Kind.DIRECTORIES, FIRST, SEEDS);
+        SimulationTally tally = SimulationTally.of(SimulationTally.Kind.DIRECTORIES, SEEDS.first(), SEEDS.count());
         System.out.println(tally);
         assertThat(tally.failures()).as("each with the command that replays it").isEmpty();
         // Otherwise the faults are so strong, or so weak, that the run proves nothing.

@@ -2,7 +2,7 @@ package dev.carabiner.sim.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.carabiner.build.Seeds;
+import dev.carabiner.sim.SeedRange;
 import dev.carabiner.sim.SimThreads;
 import dev.carabiner.sim.locks.Situations.Situation;
 import java.util.Arrays;
@@ -12,10 +12,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Simulates whole clusters in one thread, each driven by one seed, and checks every promise of the
@@ -25,24 +24,12 @@ import org.junit.jupiter.api.Test;
  * whose registers are simulated; {@code -Dcarabiner.storm=SECONDS} makes each longer;
  * {@code -Dcarabiner.seed=S} runs one and prints its events.
  */
+@ExtendWith(Hushed.class)
 class LockSimulationTest {
     /** The number of seeds of {@code -Pslow}. They reach every {@link Situation}. */
     private static final int COVERING_SEEDS = 400;
 
-    private static final int SEEDS = Seeds.count("carabiner.seeds", 40, COVERING_SEEDS);
-
-    /** The first seed, so that a nightly run can continue where the last one ended. */
-    private static final long FIRST = Long.getLong("carabiner.first", 1);
-
-    @BeforeAll
-    static void hush() {
-        SimulationRun.hush();
-    }
-
-    @AfterAll
-    static void speak() {
-        SimulationRun.speak();
-    }
+    private static final SeedRange SEEDS = SeedRange.of(40, COVERING_SEEDS);
 
     @Test
     void noFaults_allPromisesHold() {
@@ -65,24 +52,23 @@ class LockSimulationTest {
     @Test
     @Tag("seeded")
     void anyFaults_allPromisesHold() {
-        Long one = Long.getLong("carabiner.seed");
-        if (one != null) {
-            tell(one);
+        if (SEEDS.isReplay()) {
+            tell(SEEDS.first());
             return;
         }
-        SimulationTally tally = SimulationTally.of(SimulationTally.Kind.ANY, FIRST, SEEDS);
+        SimulationTally tally = SimulationTally.of(SimulationTally.Kind.ANY, SEEDS.first(), SEEDS.count());
         System.out.println(tally);
         assertThat(tally.failures()).as("each with the command that replays it").isEmpty();
         // Otherwise the faults are so strong, or so weak, that the run proves nothing.
         assertThat(tally.grantsPerMinute()).isBetween(20L, 300L);
-        if (tally.seeds() == SEEDS && SEEDS >= COVERING_SEEDS) {
+        if (tally.seeds() == SEEDS.count() && SEEDS.count() >= COVERING_SEEDS) {
             assertThat(tally.reached())
                     .containsKeys(Arrays.stream(Situation.values())
                             .map(Situation::name)
                             .toArray(String[]::new));
             for (Situation usual :
                     List.of(Situation.SEED_WITH_SET, Situation.SEED_WITH_MINIMUM_HOLD, Situation.SEED_WITH_DOWNGRADE)) {
-                assertThat(tally.reached().get(usual.name())).as(usual.name()).isGreaterThan(SEEDS * 3 / 4);
+                assertThat(tally.reached().get(usual.name())).as(usual.name()).isGreaterThan(SEEDS.count() * 3 / 4);
             }
         }
     }
@@ -102,7 +88,7 @@ class LockSimulationTest {
     @Test
     @Tag("seeded")
     void registersLostAndWallClockBack_breaksTokensAndNothingElse() {
-        int seeds = SEEDS / 10;
+        int seeds = SEEDS.count() / 10;
         List<Callable<List<String>>> runs = LongStream.rangeClosed(1, seeds)
                 .<Callable<List<String>>>mapToObj(seed -> () -> broken(seed))
                 .toList();

@@ -1,55 +1,29 @@
 package dev.carabiner.sim.service;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.carabiner.sim.SimThreads;
-import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.Callable;
-import java.util.stream.LongStream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import dev.carabiner.sim.SeedRange;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Checks that one slow disk neither slows the cluster nor costs a lease, and that the lead stays when
- * all disks are slow. {@code -Dcarabiner.disks=N} runs N seeds from {@code -Dcarabiner.first=S} on.
+ * all disks are slow.
  */
+@ExtendWith(Hushed.class)
 class SlowDiskSimulationTest {
-    private static final int SEEDS = Integer.getInteger("carabiner.disks", 2 * SlowDiskSimulation.CASES);
-    private static final long FIRST = Long.getLong("carabiner.first", 1);
-
-    @BeforeAll
-    static void hush() {
-        SimulationRun.hush();
-    }
-
-    @AfterAll
-    static void speak() {
-        SimulationRun.speak();
-    }
+    private static final SeedRange SEEDS = SeedRange.of(2 * SlowDiskSimulation.CASES, 2 * SlowDiskSimulation.CASES);
 
     @Test
     void slowDisks_areNamedAndAvoided() {
-        List<Callable<Optional<String>>> runs = LongStream.range(FIRST, FIRST + SEEDS)
-                .<Callable<Optional<String>>>mapToObj(seed -> () -> failureOf(seed))
-                .toList();
-
-        assertThat(SimThreads.run(runs).stream().flatMap(Optional::stream))
-                .as("replay: mvn -Pquick test -Dtest=SlowDiskSimulationTest -Dcarabiner.disks=1 -Dcarabiner.first=SEED")
-                .isEmpty();
+        SEEDS.assertClean(SlowDiskSimulationTest::check);
     }
 
-    private static Optional<String> failureOf(long seed) {
+    private static void check(long seed) {
         SlowDiskSimulation simulation = new SlowDiskSimulation(seed);
-        if (SEEDS == 1) {
+        if (SEEDS.isReplay()) {
             simulation.scheduler().readAlong(System.out::println);
         }
         try (SimulationRun run = new SimulationRun()) {
             System.out.println("slow-disk simulation: seed " + seed + ", " + run.watch(simulation::run));
-            return Optional.empty();
-        } catch (LockSimulation.Violation violation) {
-            return Optional.of("seed " + seed + ", " + violation.getMessage());
         }
     }
 }

@@ -2,62 +2,39 @@ package dev.carabiner.sim.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.carabiner.build.Seeds;
-import dev.carabiner.sim.SimThreads;
-import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.Callable;
+import dev.carabiner.sim.SeedRange;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Checks partitions and entities. {@code -Dcarabiner.spreads=N} runs N seeds from {@code -Dcarabiner.first=S} on. */
+/** Checks partitions and entities. */
+@ExtendWith(Hushed.class)
 class SpreadSimulationTest {
-    private static final int SEEDS = Seeds.count("carabiner.spreads", 16, 96);
-    private static final long FIRST = Long.getLong("carabiner.first", 1);
-
-    @BeforeAll
-    static void hush() {
-        SimulationRun.hush();
-    }
-
-    @AfterAll
-    static void speak() {
-        SimulationRun.speak();
-    }
+    private static final SeedRange SEEDS = SeedRange.of(16, 96);
 
     @Test
     @Tag("seeded")
     void anyChangesAndFaults_keepOneInstanceOrderAndEvenShares() {
-        List<Callable<Optional<String>>> runs = LongStream.range(FIRST, FIRST + SEEDS)
-                .<Callable<Optional<String>>>mapToObj(seed -> () -> failureOf(seed))
-                .toList();
-
-        assertThat(SimThreads.run(runs).stream().flatMap(Optional::stream))
-                .as("replay: mvn -q test -Dtest=SpreadSimulationTest -Dcarabiner.spreads=1 -Dcarabiner.first=SEED")
-                .isEmpty();
+        SEEDS.assertClean(SpreadSimulationTest::check);
     }
 
     /** Ends at the first violation, which suits the mutants. */
     @Test
     void seeds_thatCatchTheMutants_areClean() {
-        LongStream.of(1, 2, 3, 7, 8, 9, 11, 12, 13, 26, 51)
-                .forEach(seed -> assertThat(failureOf(seed)).isEmpty());
+        LongStream.of(1, 2, 3, 7, 8, 9, 11, 12, 13, 26, 51).forEach(SpreadSimulationTest::check);
     }
 
     /** In these, a failing or crashing participant wins a race for the last partition, unless the rules prevent it. */
     @Test
     void seeds_withARaceForTheLastPartition_areClean() {
-        LongStream.of(5_515, 9_677, 10_893)
-                .forEach(seed -> assertThat(failureOf(seed)).isEmpty());
+        LongStream.of(5_515, 9_677, 10_893).forEach(SpreadSimulationTest::check);
     }
 
     /** Here the calls of a backlog of messages all need the reserve of rooms, and must not each wait for a sweep. */
     @Test
     void seed_withABacklogAtMaxInstances_isClean() {
-        assertThat(failureOf(15_436)).isEmpty();
+        check(15_436);
     }
 
     @Test
@@ -78,13 +55,9 @@ class SpreadSimulationTest {
                 : new RolloutSimulation(seed, rollouts[story - moves.length]).run();
     }
 
-    private static Optional<String> failureOf(long seed) {
+    private static void check(long seed) {
         try (SimulationRun run = new SimulationRun()) {
             String unused = run.watch(() -> runSeed(seed));
-            return Optional.empty();
-        } catch (LockSimulation.Violation violation) {
-            System.out.println("spread simulation: seed " + seed + ", " + violation.getMessage());
-            return Optional.of("seed " + seed);
         }
     }
 }
