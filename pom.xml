@@ -6,7 +6,7 @@
 
   <groupId>dev.carabiner</groupId>
   <artifactId>carabiner</artifactId>
-  <version>0.3.0</version>
+  <version>0.4.0</version>
   <packaging>jar</packaging>
 
   <name>Carabiner</name>
@@ -41,7 +41,7 @@
     <invoker.skip>true</invoker.skip>
     <classes.directory>${project.build.directory}/classes</classes.directory>
     <test.classes.directory>${project.build.directory}/test-classes</test.classes.directory>
-    <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
+    <project.build.outputTimestamp>2026-12-31T00:00:00Z</project.build.outputTimestamp>
 
     <vertx.version>5.2.3</vertx.version>
     <!-- On the 5.1 line, core is ahead of the rest: see src/test/scripts/matrix.sh. -->
@@ -1672,7 +1672,7 @@
             <version>3.8.0</version>
             <executions>
               <execution>
-                <id>release</id>
+                <id>bin</id>
                 <phase>deploy</phase>
                 <goals>
                   <goal>single</goal>
@@ -1681,6 +1681,18 @@
                   <attach>false</attach>
                   <descriptors>
                     <descriptor>src/assembly/bin.xml</descriptor>
+                  </descriptors>
+                </configuration>
+              </execution>
+              <execution>
+                <id>central</id>
+                <phase>deploy</phase>
+                <goals>
+                  <goal>single</goal>
+                </goals>
+                <configuration>
+                  <attach>false</attach>
+                  <descriptors>
                     <descriptor>src/assembly/central.xml</descriptor>
                   </descriptors>
                 </configuration>

@@ -1033,7 +1033,7 @@ paths:
                       group: 117667706470400000/5d0c7c5e@10.0.0.1:5901
                       generation: 4
                       begun: '2026-11-23T02:05:14.210Z'
-                    version: 0.3.0
+                    version: 0.4.0
                     started: '2026-11-23T02:05:11Z'
                     format: 6
                     unusableFiles: []
@@ -2220,5 +2220,5 @@ components:
             incarnation: 3
             format: 6
             votes: true
-            release: 0.3.0
+            release: 0.4.0
         version: 7
