@@ -580,6 +580,7 @@
                 <resource>
                   <directory>src/site/markdown</directory>
                   <includes>
+                    <include>*.png</include>
                     <include>*.svg</include>
                   </includes>
                 </resource>

@@ -28,7 +28,7 @@ class PagesTest {
 
     @Test
     void readme_showsASmallPictureBeforeItsFirstSection() throws IOException {
-        String picture = "src/site/resources/images/dashboard.png";
+        String picture = "src/site/markdown/dashboard.png";
         String readme = Page.named("README").text();
 
         assertThat(readme.substring(0, readme.indexOf("\n## "))).contains("](" + picture + ")");
