@@ -282,7 +282,7 @@ public final class CarabinerClient {
     /** Asks the member whether it can serve locks. Takes no lock, completes within 2 s, and never fails. */
     public Future<ClientHealth> checkHealth() {
         CallerPromise<ClientHealth> checked = CallerPromise.here(link.context().owner());
-        Future.fromCompletionStage(health.run()).onComplete(checked);
+        Future.fromCompletionStage(health.run()).onComplete(checked::succeed, checked::fail);
         return checked.future();
     }
 
