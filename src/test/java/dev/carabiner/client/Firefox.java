@@ -61,10 +61,6 @@ final class Firefox implements AutoCloseable {
         call("browsingContext.reload", JsonObject.of("context", tab, "wait", "complete"));
     }
 
-    void closeTab() throws InterruptedException {
-        call("browsingContext.close", JsonObject.of("context", tab));
-    }
-
     void run(String statements) throws InterruptedException {
         JsonObject outcome = call(
                 "script.evaluate",

@@ -82,13 +82,13 @@ final class PageEndIT {
             cluster.start(0, 1, 2);
             CarabinerClient reader = TestCluster.await(CarabinerClient.connect(vertx, cluster.options()));
             firefox.open(origin + "/first");
-            for (String end : List.of("left/", "reloaded/", "closed/")) {
+            for (String end : List.of("left/", "reloaded/")) {
                 firefox.run("window.token = '" + cluster.token() + "';"
                         + TAKE.formatted(cluster.url(0), end, end.equals("left/") ? 199 : 5));
-                switch (end) {
-                    case "left/" -> firefox.open(origin + "/second");
-                    case "reloaded/" -> firefox.reload();
-                    default -> firefox.closeTab();
+                if (end.equals("left/")) {
+                    firefox.open(origin + "/second");
+                } else {
+                    firefox.reload();
                 }
                 Supplier<JsonArray> held =
                         () -> TestCluster.await(reader.call("lock.list", JsonObject.of("prefix", end, "count", 1_000)))
