@@ -72,7 +72,8 @@ final class StockHabitsIT {
         JoinConfig join = config.getNetworkConfig().getJoin();
         join.getAutoDetectionConfig().setEnabled(false);
         join.getMulticastConfig().setEnabled(false);
-        join.getTcpIpConfig().setEnabled(true).setConnectionTimeoutSeconds(1);
+        // After this time, a member starts a cluster of its own.
+        join.getTcpIpConfig().setEnabled(true).setConnectionTimeoutSeconds(index == 0 ? 1 : 30);
         ports.subList(0, index + 1).forEach(port -> join.getTcpIpConfig().addMember("127.0.0.1:" + port));
         return config;
     }
