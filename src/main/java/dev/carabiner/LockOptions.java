@@ -291,8 +291,9 @@ public record LockOptions(
      * release. That saves the caller a round trip to the quorum. But a break of the lease may then go
      * unnoticed, and the next acquire may find the lock still held, so let that one wait.
      *
-     * <p>With 128 such releases in flight, further calls await theirs. Closing the client or member
-     * awaits them all, as it does any release. A lease of {@code acquire} is released as usual.
+     * <p>While the releases of 128 such calls are in flight, further calls await theirs. Close the client or
+     * member before the process exits: that awaits them all, for up to 2 s. A lease of {@code acquire} is
+     * released as usual.
      */
     public LockOptions releasingInBackground() {
         return with(copy -> copy.releasesInBackground = true);

@@ -71,7 +71,8 @@ public interface Locks {
      * @return the outcome of the work. Fails with {@code lost} if the work succeeded but the lease
      *     was lost before it had ended: the work may have overlapped with that of another holder.
      *     Losing the lease does not stop the work; the work can watch {@link Lease#lost}. Completes
-     *     when the release is confirmed, or 2 s after the work has ended.
+     *     when the release is confirmed, or 2 s after the work has ended; but see {@link
+     *     LockOptions#releasingInBackground}.
      */
     <T> Future<T> withLock(String name, LockOptions options, Function<Lease, Future<T>> work);
 

@@ -131,8 +131,9 @@ public final class AsyncClient {
      * Runs work under a lock, and releases the lock when the stage of the work has completed,
      * successfully or not. Work that throws or returns null counts as failed.
      *
-     * @return the outcome of the work, when the release is confirmed or 2 s after the work. Fails
-     *     with {@code lost} if the work succeeded but the lease was lost before: the work may have
+     * @return the outcome of the work, when the release is confirmed or 2 s after the work (but see
+     *     {@link LockOptions#releasingInBackground}). Fails with
+     *     {@code lost} if the work succeeded but the lease was lost before: the work may have
      *     overlapped with that of another holder. Cancelling it does not cancel work that has begun
      */
     public <T> CompletionStage<T> withLock(

@@ -15,7 +15,7 @@ final class BackgroundReleaseTest {
     private static final LockOptions OPTIONS = LockOptions.defaults().releasingInBackground();
 
     private final ManualHolder time = new ManualHolder();
-    private final Promise<JsonObject> confirmation = Promise.promise();
+    private Promise<JsonObject> confirmation = Promise.promise();
     private final HolderLocks locks = new HolderLocks(
             time,
             new JsonLink((op, args) -> op.equals("lock.release")
@@ -33,6 +33,12 @@ final class BackgroundReleaseTest {
 
     @Test
     void withLock_beyondTheBound_awaitsItsRelease() {
+        assertThat(work(130)).filteredOn(Future::succeeded).hasSize(128);
+
+        confirmation.complete(JsonObject.of());
+        time.passMillis(10);
+        confirmation = Promise.promise();
+
         assertThat(work(130)).filteredOn(Future::succeeded).hasSize(128);
     }
 
