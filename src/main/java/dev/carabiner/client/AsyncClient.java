@@ -61,7 +61,7 @@ public final class AsyncClient {
         this.vertx = vertx;
         this.client = client;
         this.delivery = delivery;
-        this.locks = client.linkedLocks().async(delivery);
+        this.locks = client.holderLocks().async(delivery);
     }
 
     /**
@@ -194,6 +194,6 @@ public final class AsyncClient {
     public CompletionStage<Void> close() {
         vertx.beginToClose();
         return delivery.of(
-                client.linkedLocks().isCalledByWork() ? CompletableFuture.completedFuture(null) : vertx.closed());
+                client.holderLocks().isCalledByWork() ? CompletableFuture.completedFuture(null) : vertx.closed());
     }
 }

@@ -137,7 +137,7 @@ public final class BlockingClient implements AutoCloseable {
     public void close() {
         BlockedThreads.requireMayBlock("CarabinerClient.close");
         // The client closes with its Vert.x.
-        if (client.linkedLocks().isCalledByWork()) {
+        if (client.holderLocks().isCalledByWork()) {
             vertx.beginToClose();
         } else {
             vertx.close();

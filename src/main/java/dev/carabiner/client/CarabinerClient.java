@@ -177,7 +177,7 @@ public final class CarabinerClient {
         return locks;
     }
 
-    HolderLocks linkedLocks() {
+    HolderLocks holderLocks() {
         return locks;
     }
 

@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 
 /** A message at its host, which answers or refuses it once. A port. */
 public non-sealed interface EntityMessage extends Mail {
-    /** Why the sender gets no response of the entity. */
+    /** Why the sender gets no response from the entity. */
     enum Failure {
         /** Not delivered. The sender looks for the key's host, and sends the message there. */
         MOVED,

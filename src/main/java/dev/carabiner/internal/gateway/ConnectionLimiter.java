@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 
 /**
  * Bounds the number of open connections. A few connections beyond the bound are accepted only to
- * answer that there are too many; any further ones are closed without a response.
+ * respond that there are too many; any further ones are closed without a response.
  *
  * <p>A connection without a request in progress is closed after {@value #IDLE_TIMEOUT_SECONDS} s. A
  * new connection is closed if its first request has not arrived with all its headers after

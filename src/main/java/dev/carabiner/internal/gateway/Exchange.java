@@ -12,7 +12,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.Map;
 
 /**
- * One HTTP request and its one response. Answering twice, or after the client has disconnected,
+ * One HTTP request and its one response. Responding twice, or after the client has disconnected,
  * does nothing.
  *
  * @param query the decoded query parameters

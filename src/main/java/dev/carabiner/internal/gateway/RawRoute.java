@@ -23,7 +23,7 @@ public final class RawRoute {
     @FunctionalInterface
     public interface Handler {
         /**
-         * Responds to the request, now or later. A failure that it throws is answered as well.
+         * Responds to the request, now or later. If it throws, the client gets that failure.
          *
          * @param names the values of the named path segments, decoded
          */

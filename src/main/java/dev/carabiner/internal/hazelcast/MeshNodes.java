@@ -68,7 +68,7 @@ final class MeshNodes {
      * the address of this member is published: of two that start together, at least one then sees the other.
      *
      * @param nodes returns the ids of all nodes
-     * @param infos responds with what Vert.x knows of a node
+     * @param infos looks up what Vert.x knows of a node
      */
     static void follow(
             Vertx vertx, Mesh mesh, Supplier<List<String>> nodes, BiConsumer<String, Completable<NodeInfo>> infos) {

@@ -223,7 +223,7 @@ public final class HolderLocks implements Locks, ScopedLocks {
         context.run(
                 () -> {
                     SetAcquisition acquisition = beginAll(copy, options, use, caller);
-                    span.endWith(acquisition.outcome(), HolderLeaseSet::linked);
+                    span.endWith(acquisition.outcome(), HolderLeaseSet::holderLeases);
                     acquisition.outcome().onComplete(outcome -> {
                         try {
                             promise.handle(outcome);
@@ -246,8 +246,8 @@ public final class HolderLocks implements Locks, ScopedLocks {
             begin(acquisition, scope, Use.VERTICLE, whileStopping);
             return acquisition;
         });
-        all.outcome().onSuccess(set -> set.linked().forEach(lease -> scope.add(lease, use)));
-        observers.forEach(observer -> observer.accept(all.outcome().map(HolderLeaseSet::linked)));
+        all.outcome().onSuccess(set -> set.holderLeases().forEach(lease -> scope.add(lease, use)));
+        observers.forEach(observer -> observer.accept(all.outcome().map(HolderLeaseSet::holderLeases)));
         names.stream().limit(1).forEach(name -> checkHold(name, options, all::refuse));
         all.begin(names);
         return all;

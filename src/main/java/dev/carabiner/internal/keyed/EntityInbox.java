@@ -82,7 +82,7 @@ final class EntityInbox {
         return question.key().equals(ALL_OPENINGS) ? all : all.unrestricted();
     }
 
-    /** Holds back what the entity responds through its message, until the host has checked the lease. */
+    /** Holds back the entity's response until the host has checked the lease. */
     private final class Arrived implements EntityMessage, ReturnPath {
         private KeyedDelivery delivery;
         private @Nullable Call call;

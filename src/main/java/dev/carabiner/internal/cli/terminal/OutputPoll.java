@@ -6,7 +6,7 @@ import java.lang.reflect.Method;
 /**
  * Asks the system whether anything still reads the standard output of this process. The platform
  * has no public way to learn this without a write, so this class calls the {@code poll} of the
- * JDK's own channels by reflection. Where that is missing or closed, the response is "not gone", and
+ * JDK's own channels by reflection. Where that is missing or closed, the result is "not gone", and
  * the next write tells.
  */
 final class OutputPoll {

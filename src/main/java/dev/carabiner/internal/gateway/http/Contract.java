@@ -42,6 +42,12 @@ import java.util.Objects;
  * @param endpoints one for each operation in the document
  */
 public record Contract(Representation document, Representation messages, List<OperationEndpoint> endpoints) {
+    /** The OpenAPI document as JSON. */
+    static final String DOCUMENT = "openapi.json";
+
+    /** The AsyncAPI document with all operations, as served. */
+    static final String MESSAGES = "messages.yaml";
+
     private static final String BASE = "carabiner://contract/";
 
     public Contract {
@@ -50,10 +56,10 @@ public record Contract(Representation document, Representation messages, List<Op
 
     /** Reads the documents bundled with the program. Any error in them is a bug, and is thrown. */
     public static Contract load() {
-        JsonObject document = OwnJson.object(resource(ContractCompiler.DOCUMENT));
+        JsonObject document = OwnJson.object(resource(DOCUMENT));
         return new Contract(
                 representation(resource("openapi.yaml")),
-                representation(resource(ContractCompiler.MESSAGES)),
+                representation(resource(MESSAGES)),
                 endpoints(document.getJsonObject("components").getJsonObject("schemas"), operations(document)));
     }
 

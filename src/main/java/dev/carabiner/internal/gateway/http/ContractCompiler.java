@@ -17,12 +17,6 @@ import org.snakeyaml.engine.v2.common.FlowStyle;
  * writing the YAML would take a member a second of processor time at each start.
  */
 final class ContractCompiler {
-    /** The OpenAPI document as JSON. */
-    static final String DOCUMENT = "openapi.json";
-
-    /** The AsyncAPI document with all operations, as served. */
-    static final String MESSAGES = "messages.yaml";
-
     private ContractCompiler() {}
 
     /**
@@ -38,8 +32,8 @@ final class ContractCompiler {
                 parsed(Contract.resource("asyncapi.yaml")),
                 document.getJsonObject("components").getJsonObject("schemas"),
                 Contract.operations(document));
-        Files.writeString(resources.resolve(DOCUMENT), OwnJson.text(document));
-        Files.writeString(resources.resolve(MESSAGES), written(messages));
+        Files.writeString(resources.resolve(Contract.DOCUMENT), OwnJson.text(document));
+        Files.writeString(resources.resolve(Contract.MESSAGES), written(messages));
     }
 
     /** Returns a YAML document as JSON. */

@@ -102,7 +102,7 @@ abstract sealed class AsyncHolding {
 
         @Override
         public List<AsyncLease> leases() {
-            return set.linked().stream()
+            return set.holderLeases().stream()
                     .<AsyncLease>map(lease -> new One(locks, lease, ttl))
                     .toList();
         }

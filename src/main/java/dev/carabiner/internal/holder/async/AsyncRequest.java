@@ -51,7 +51,7 @@ final class AsyncRequest<T> {
             // The holder cannot tell when the caller works, so it works until the release.
             SetAcquisition begun = locks.scoped().beginAll(names, options, Use.WORK, Optional.empty());
             acquisition = Optional.of(begun);
-            span.endWith(begun.outcome(), HolderLeaseSet::linked);
+            span.endWith(begun.outcome(), HolderLeaseSet::holderLeases);
             return begun.outcome().onSuccess(this::limitTheDelay);
         });
         var unusedOutcome = granted.whenComplete((leases, failure) -> {
@@ -75,7 +75,8 @@ final class AsyncRequest<T> {
                         + " time to live, " + options.ttl().toMillis() + " ms"));
             }
         });
-        Future.join(leases.linked().stream().map(HolderLease::ended).toList()).onComplete(ended -> limit.cancel());
+        Future.join(leases.holderLeases().stream().map(HolderLease::ended).toList())
+                .onComplete(ended -> limit.cancel());
     }
 
     private void take(HolderLeaseSet leases) {

@@ -91,15 +91,15 @@ abstract sealed class BlockingHolding {
         }
     }
 
-    abstract List<HolderLease> linked();
+    abstract List<HolderLease> holderLeases();
 
     /** Marks this thread as working under the leases, until it runs the returned task. */
     Runnable enter() {
         Runnable leave = shared.work().enter();
         Set<HolderLease> own = shared.threadLeases().get();
-        own.addAll(linked());
+        own.addAll(holderLeases());
         return () -> {
-            linked().forEach(own::remove);
+            holderLeases().forEach(own::remove);
             leave.run();
         };
     }
@@ -142,7 +142,7 @@ abstract sealed class BlockingHolding {
         }
 
         @Override
-        List<HolderLease> linked() {
+        List<HolderLease> holderLeases() {
             return List.of(lease);
         }
 
@@ -214,8 +214,8 @@ abstract sealed class BlockingHolding {
         }
 
         @Override
-        List<HolderLease> linked() {
-            return set.linked();
+        List<HolderLease> holderLeases() {
+            return set.holderLeases();
         }
 
         @Override
@@ -225,7 +225,7 @@ abstract sealed class BlockingHolding {
 
         @Override
         public List<BlockingLease> leases() {
-            return set.linked().stream()
+            return set.holderLeases().stream()
                     .<BlockingLease>map(lease -> new One(shared, lease))
                     .toList();
         }

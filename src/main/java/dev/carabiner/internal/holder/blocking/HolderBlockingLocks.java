@@ -71,7 +71,7 @@ public final class HolderBlockingLocks implements BlockingLocks {
     }
 
     private BlockingHolding.One only(HolderLeaseSet set) {
-        return new BlockingHolding.One(shared, set.linked().get(0));
+        return new BlockingHolding.One(shared, set.holderLeases().get(0));
     }
 
     @Override
@@ -170,7 +170,7 @@ public final class HolderBlockingLocks implements BlockingLocks {
             granted = shared.threads().begin(() -> {
                 SetAcquisition begun = locks.beginAll(names, named, CallerScope.Use.WORK, caller);
                 acquisition = Optional.of(begun);
-                span.endWith(begun.outcome(), HolderLeaseSet::linked);
+                span.endWith(begun.outcome(), HolderLeaseSet::holderLeases);
                 return begun.outcome();
             });
         }

@@ -42,7 +42,7 @@ public final class HolderLeaseSet implements LeaseSet, Holding {
         return List.copyOf(leases);
     }
 
-    public List<HolderLease> linked() {
+    public List<HolderLease> holderLeases() {
         return leases;
     }
 

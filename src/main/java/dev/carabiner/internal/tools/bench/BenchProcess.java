@@ -100,7 +100,7 @@ final class BenchProcess implements AutoCloseable {
         try {
             return await(tell(order));
         } catch (TimeoutException silent) {
-            close(); // A late response would pass for that to the next order.
+            close(); // A late response would be taken for the next order's.
             throw silent;
         }
     }

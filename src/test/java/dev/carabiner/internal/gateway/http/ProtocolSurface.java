@@ -46,7 +46,7 @@ public final class ProtocolSurface {
         routes.show(new MetricsEndpoint(
                 (accept, levels) -> Future.failedFuture("no request is sent"), () -> new GatewayGauges(0, 0, 0)));
         routes.all().forEach(route -> surface.add("route " + route, "served"));
-        new ProtocolSurface(surface, ContractCompiler.MESSAGES).messages();
+        new ProtocolSurface(surface, Contract.MESSAGES).messages();
         new ProtocolSurface(surface, "openapi.yaml").routes();
     }
 
