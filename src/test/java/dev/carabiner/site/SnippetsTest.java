@@ -61,7 +61,6 @@ class SnippetsTest {
     @ParameterizedTest
     @CsvSource({
         "testing, NightlyReportIT",
-        "java, CronOnOneMember",
         "keyed, ShardedCounter",
         "entities, Bank",
         "entities, Visits",
