@@ -93,7 +93,8 @@ final class MemberSocket {
         handshake.setHost(ip);
         handshake.setPort(address.port());
         handshake.setSsl(address.tls());
-        handshake.setURI(address.path());
+        // Absolute, or Vert.x would put an IPv6 address into it without brackets.
+        handshake.setURI(new Address(ip, address.port(), address.tls(), address.path()).toString());
         handshake.putHeader("Host", address.authority().replaceFirst(address.tls() ? ":443$" : ":80$", ""));
         // A page in a browser has an origin; this client has none. The one that Vert.x would send
         // is the address it connects to. Behind a proxy that is not the Host that the member sees.
