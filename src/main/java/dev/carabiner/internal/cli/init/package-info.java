@@ -1,7 +1,7 @@
 /**
  * Writes the files of a production cluster into an operator's folder, for the command {@code init}.
  *
- * <p>May use {@code tls}, {@code protocol}, {@code config}, {@code access} and {@code base.text}.
+ * <p>May use {@code tools.ca}, {@code protocol}, {@code config}, {@code access} and {@code base.text}.
  *
  * <p>Entry class: {@link ClusterFolder}.
  *
@@ -10,7 +10,7 @@
  * <ul>
  *   <li>All checks pass, and all certificates exist in memory, before the first file is written.
  *   <li>A file appears whole and with its final mode, so the next run completes an interrupted one.
- *   <li>Only a renewal replaces a key. Nothing replaces the CA or settings.
+ *   <li>Only a renewal or a new address replaces a key. Nothing replaces the CA, or an operator's edits.
  *   <li>No secret is printed, or put on a command line.
  * </ul>
  */

@@ -1,7 +1,7 @@
 package dev.carabiner.internal.tools.bench;
 
 import dev.carabiner.internal.access.ApiToken;
-import dev.carabiner.internal.tls.Authority;
+import dev.carabiner.internal.tools.ca.Authority;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@
  * Measures this build beside the software that it is to replace, or with other settings, in the
  * same run. This package starts the processes, and tells them what to do and when.
  *
- * <p>May use {@code tls}, {@code tools.bench.driver}, {@code tools.bench.member},
+ * <p>May use {@code tools.ca}, {@code tools.bench.driver}, {@code tools.bench.member},
  * {@code tools.bench.report}, {@code ring}, the tokens of {@code access}, the limits of
  * {@code lock.rules}, and the free ports of {@code tools.demo}. Entry class: {@link Bench}.
  *

@@ -1,4 +1,4 @@
-package dev.carabiner.internal.tls;
+package dev.carabiner.internal.tools.ca;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 

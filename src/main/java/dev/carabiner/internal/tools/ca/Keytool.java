@@ -1,4 +1,4 @@
-package dev.carabiner.internal.tls;
+package dev.carabiner.internal.tools.ca;
 
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,0 +1,15 @@
+/**
+ * Issues certificates with the JDK's {@code keytool}, for the commands {@code init} and {@code bench}.
+ *
+ * <p>May use {@code config}.
+ *
+ * <p>Entry class: {@link Authority}.
+ *
+ * <p>Invariant: no secret is printed, or put on a command line.
+ */
+@NullMarked
+@CheckReturnValue
+package dev.carabiner.internal.tools.ca;
+
+import com.google.errorprone.annotations.CheckReturnValue;
+import org.jspecify.annotations.NullMarked;
