@@ -33,6 +33,7 @@ final class DeclaredDependenciesTest {
 
         try (Stream<Path> pages = Files.list(Path.of("src", "site", "markdown"))) {
             List<String> shown = Stream.concat(Stream.of(Path.of("README.md")), pages)
+                    .filter(page -> page.toString().endsWith(".md"))
                     .flatMap(page -> found(DEPENDENCIES, page))
                     .filter(block -> block.contains("<artifactId>carabiner"))
                     .flatMap(DeclaredDependenciesTest::choices)

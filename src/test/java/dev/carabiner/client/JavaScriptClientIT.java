@@ -84,7 +84,7 @@ final class JavaScriptClientIT {
         List<String> naming = new ArrayList<>();
         try (Stream<Path> manual = Files.list(Path.of("src/site/markdown"))) {
             for (Path page : Stream.concat(manual, Stream.of(Path.of("README.md"), Path.of("src/main/js/README.md")))
-                    .filter(Files::isRegularFile)
+                    .filter(file -> file.toString().endsWith(".md"))
                     .toList()) {
                 Optional.of(Files.readString(page))
                         // The Maven artifact has the same name, but is neither imported by it nor installed with npm.

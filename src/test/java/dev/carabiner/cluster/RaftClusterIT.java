@@ -50,8 +50,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RaftClusterIT {
     /** With the time-outs of a node, so that a join whose connection is cut is soon retried. */
-private static final Map<String, String> SETTINGS = Map.of("cluster.raft", "3", "locks.shards", "8", "cluster.expelAfter", "5s");
-
+    private static final Map<String, String> SETTINGS =
+            Map.of("cluster.raft", "3", "locks.shards", "8", "cluster.expelAfter", "5s");
 
     private static TestCluster cluster;
 

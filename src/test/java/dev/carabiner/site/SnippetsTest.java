@@ -61,6 +61,7 @@ class SnippetsTest {
     @ParameterizedTest
     @CsvSource({
         "testing, NightlyReportIT",
+        "java, CronOnOneMember",
         "keyed, ShardedCounter",
         "entities, Bank",
         "entities, Visits",

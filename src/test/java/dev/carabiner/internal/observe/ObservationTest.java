@@ -37,7 +37,7 @@ final class ObservationTest {
     /** All labels that a page may have. Users cannot choose any of them. */
     private static final Set<String> LABELS = Set.of(
             "voter", "op", "gateway", "outcome", "target", "code", "status", "cause", "loop", "state", "version", "le",
-            "area", "id", "action", "gc", "setting");
+            "area", "id", "action", "gc", "setting", "serial", "subject");
 
     private static final MemberStats STATS = new MemberStats(
             Optional.of(new LockStats(7, 3, 2, 31, 1, 900, 2_048, true, Duration.ZERO, 0)),
