@@ -64,7 +64,8 @@ final class TokenRotationIT {
         cluster.member(2).close();
         TestCluster.awaitUntil("no quorum", () -> client.checkHealth().reason().startsWith("no quorum"));
         for (int i = 0; i < 3; i++) {
-            assertThatThrownBy(() -> client.locks().acquire("other")).hasMessageStartingWith("no quorum");
+            assertThatThrownBy(() -> client.locks().acquire("other", LockOptions.defaults()))
+                    .hasMessageStartingWith("no quorum");
         }
         cluster.start(1);
         awaitHealth(client, ClientHealth.Status.UP);

@@ -46,7 +46,7 @@ class BenchCommandIT {
                     .contains("|  | Carabiner | `TreeMap` |", "|  | no TLS | TLS |")
                     .contains("|  | `locks()` with data directories | `locks()` | etcd on the same disk |")
                     .contains("|  | `locks()` with data directories | `locks()` | etcd on the same disk | one sync |")
-                    .contains("|  | production settings | Java client |")
+                    .anyMatch(line -> line.startsWith("|  | production settings | Java client | Redisson with TLS"))
                     .contains("|  | `locks()` | baseline |", "|  | WebSocket | baseline |")
                     .anyMatch(line -> line.startsWith("| waits overtaken by a later one | 0 |"))
                     .anyMatch(line -> line.startsWith("| most holders at once | 1 |"));
