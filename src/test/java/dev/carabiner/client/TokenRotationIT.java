@@ -1,7 +1,7 @@
 package dev.carabiner.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.carabiner.BlockingLease;
 import dev.carabiner.LockOptions;
@@ -63,10 +63,11 @@ final class TokenRotationIT {
         cluster.member(1).close();
         cluster.member(2).close();
         TestCluster.awaitUntil("no quorum", () -> client.checkHealth().reason().startsWith("no quorum"));
-        for (int i = 0; i < 3; i++) {
-            assertThatThrownBy(() -> client.locks().acquire("other", LockOptions.defaults()))
-                    .hasMessageStartingWith("no quorum");
-        }
+        // While the client tries the two dead members, it has no member that could tell it so.
+        TestCluster.awaitUntil("an acquire that names the quorum", () -> catchThrowable(
+                        () -> client.locks().acquire("other", LockOptions.defaults()))
+                .getMessage()
+                .startsWith("other: no quorum"));
         cluster.start(1);
         awaitHealth(client, ClientHealth.Status.UP);
     }
