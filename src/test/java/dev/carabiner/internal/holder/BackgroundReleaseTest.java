@@ -53,4 +53,16 @@ final class BackgroundReleaseTest {
         time.passMillis(10);
         assertThat(closed.succeeded()).isTrue();
     }
+
+    @Test
+    void withLock_whoseLeaseExpiredDuringTheWork_stillFails() {
+        Promise<Void> work = Promise.promise();
+        Future<Void> outcome = locks.withLock("a", OPTIONS.withoutRenewal(), lease -> work.future());
+        time.passMillis(31_000);
+
+        work.complete();
+        time.passMillis(10);
+
+        assertThat(outcome.cause()).hasMessageContaining("was lost");
+    }
 }

@@ -83,15 +83,16 @@ public record HolderAsyncLocks(
         CompletableFuture<T> outcome = new CompletableFuture<>();
         var unusedEnd = working.whenComplete((result, failure) -> {
             boolean heldToTheEnd = set.isHeld();
-            var unusedRelease = steps.begin(() -> work.release(set, options.releasesInBackground()))
-                    .exceptionally(closed -> true)
-                    .thenAccept(lasted -> {
-                        if (failure == null && heldToTheEnd && lasted) {
-                            outcome.complete(result);
-                        } else {
-                            outcome.completeExceptionally(failure == null ? LeasedWork.overlapped(set) : failure);
-                        }
-                    });
+            CompletableFuture<Boolean> released = work.tryReleaseInBackground(set, options)
+                    ? CompletableFuture.completedFuture(true)
+                    : steps.begin(() -> work.release(set));
+            var unusedRelease = released.exceptionally(closed -> true).thenAccept(lasted -> {
+                if (failure == null && heldToTheEnd && lasted) {
+                    outcome.complete(result);
+                } else {
+                    outcome.completeExceptionally(failure == null ? LeasedWork.overlapped(set) : failure);
+                }
+            });
         });
         return outcome;
     }

@@ -66,15 +66,11 @@ abstract sealed class BlockingHolding {
 
     /** Releases, and waits a limited time. Returns false if a lease is known to have been lost. */
     boolean release() {
-        return release(/* inBackground= */ false);
-    }
-
-    private boolean release(boolean inBackground) {
         boolean heldToTheEnd = isHeld();
         CompletableFuture<Boolean> lasted = shared.threads()
                 .begin(() -> {
                     held.releaseHere().onFailure(failure -> warnUnlessLost("release", failure));
-                    return shared.work().release(held, inBackground);
+                    return shared.work().release(held);
                 })
                 .exceptionally(closed -> true);
         return (Relocation.isOnEventLoop() || BlockedThreads.join(lasted)) && heldToTheEnd;
@@ -119,7 +115,7 @@ abstract sealed class BlockingHolding {
             result = work.run(self);
         } finally {
             leave.run();
-            lasted = release(options.releasesInBackground());
+            lasted = shared.work().tryReleaseInBackground(held, options) || release();
         }
         if (!lasted) {
             throw new LockException(LeasedWork.overlapped(held));

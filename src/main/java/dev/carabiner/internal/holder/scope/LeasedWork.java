@@ -11,6 +11,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
 /** Runs work under leases, releases them afterwards, and fails if a lease was lost meanwhile. */
@@ -21,8 +22,7 @@ public final class LeasedWork {
     private final CallerScopes scopes;
     private final ThreadLocal<Integer> depth = ThreadLocal.withInitial(() -> 0);
 
-    /** Owned by the holder's context. */
-    private int backgroundReleases;
+    private final Semaphore backgroundRoom = new Semaphore(BACKGROUND_LIMIT);
 
     public LeasedWork(HolderContext context, CallerScopes scopes) {
         this.context = context;
@@ -45,9 +45,13 @@ public final class LeasedWork {
             Holding held, LockOptions options, Optional<CallingVerticle> caller, Supplier<Future<T>> work) {
         Promise<T> promise = context.promise();
         begin(held, caller, work).onComplete(worked -> {
+            if (tryReleaseInBackground(held, options)) {
+                promise.handle(worked);
+                return;
+            }
             boolean heldToTheEnd = held.isHeld();
             context.run(
-                    () -> release(held, options.releasesInBackground()).onSuccess(lasted -> {
+                    () -> release(held).onSuccess(lasted -> {
                         if (worked.succeeded() && !(heldToTheEnd && lasted)) {
                             promise.fail(overlapped(held));
                         } else {
@@ -81,18 +85,27 @@ public final class LeasedWork {
     }
 
     /**
+     * Queues the release at the holder, ahead of the caller's next request, so that both can share a
+     * commit. May be called from any thread.
+     *
+     * @return false if the caller must {@link #release}: its options say so, a lease was lost, or too
+     *     many releases are in flight
+     */
+    public boolean tryReleaseInBackground(Holding held, LockOptions options) {
+        if (!options.releasesInBackground() || !held.isHeld() || !backgroundRoom.tryAcquire()) {
+            return false;
+        }
+        context.run(() -> held.releaseHere().onComplete(over -> backgroundRoom.release()));
+        return true;
+    }
+
+    /**
      * Releases, and waits a limited time for the confirmation. Runs on the holder's context.
      *
-     * @param inBackground whether not to wait, as long as few releases are in flight
      * @return false if the service or the holder knows that a lease was already lost; never fails
      */
-    public Future<Boolean> release(Holding held, boolean inBackground) {
+    public Future<Boolean> release(Holding held) {
         Future<Void> released = held.releaseHere();
-        if (inBackground && !released.isComplete() && backgroundReleases < BACKGROUND_LIMIT) {
-            backgroundReleases++;
-            released.onComplete(over -> backgroundReleases--);
-            return Future.succeededFuture(true);
-        }
         return withinReleaseTimeout(released).map(over -> !ServiceErrors.is(ErrorCode.LOST, released.cause()));
     }
 
