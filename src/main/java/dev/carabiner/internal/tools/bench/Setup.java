@@ -36,7 +36,7 @@ enum Setup {
     PLAIN("plain `SharedData`"),
     REDISSON("Redisson"),
     REDISSON_REPLICA("Redisson with a replica"),
-    REDISSON_PRODUCTION("Redisson with TLS, a replica and fsync"),
+    REDISSON_PRODUCTION("Redisson with TLS, replica, fsync"),
     FENCED_LOCK("Hazelcast `FencedLock`"),
     ETCD("etcd"),
     ETCD_ON_DISK("etcd on the same disk"),
