@@ -25,7 +25,7 @@ record AdminFile(Path root, FolderWriter writer, Findings findings) {
     private static final Pattern URLS = Pattern.compile("(?m)^((?:export )?CARABINER_URL=)['\"]?([^'\"\\s]*)['\"]?");
     private static final Pattern TOKEN = Pattern.compile("(?m)^[^#\\n]*(cbn_[\\w-]+)");
 
-    void write(Roster roster, Map<Host, CarabinerOptions> hosts) throws IOException {
+    void write(HostChange change, Map<Host, CarabinerOptions> hosts) throws IOException {
         Path file = root.resolve(ClusterFolder.ADMIN);
         Map<String, String> subjects = TokenFile.subjects(Files.readAllBytes(root.resolve(ClusterFolder.TOKENS)));
         List<String> urls = hosts.entrySet().stream()
@@ -36,7 +36,7 @@ record AdminFile(Path root, FolderWriter writer, Findings findings) {
             writer.put(
                     file,
                     URLS.matcher(text)
-                            .replaceAll(line -> Matcher.quoteReplacement(updated(line, roster, urls)))
+                            .replaceAll(line -> Matcher.quoteReplacement(updated(line, change, urls)))
                             .getBytes(UTF_8));
             if (TOKEN.matcher(text).results().anyMatch(token -> !subjects.containsKey(ApiToken.hash(token.group(1))))) {
                 findings.faults().add("the token in admin.env is revoked. Delete that file to get a new one");
@@ -60,10 +60,10 @@ record AdminFile(Path root, FolderWriter writer, Findings findings) {
                 .map(port -> (settings.http().tls().isPresent() ? "https://" : "http://") + gateway.at(port.number()));
     }
 
-    private static String updated(MatchResult line, Roster roster, List<String> all) {
+    private static String updated(MatchResult line, HostChange change, List<String> all) {
         List<String> old = List.of(line.group(2).split(","));
         List<String> kept = old.stream()
-                .filter(url -> !roster.isGone(url.replaceAll("^\\w+://\\[?|]?(?::\\d+)?/?$", "")))
+                .filter(url -> !change.isGone(url.replaceAll("^\\w+://\\[?|]?(?::\\d+)?/?$", "")))
                 .toList();
         return kept.equals(old)
                 ? line.group()

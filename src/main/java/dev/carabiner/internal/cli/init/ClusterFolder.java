@@ -114,14 +114,14 @@ public final class ClusterFolder {
      */
     public Outcome complete(Wish wish) throws IOException, GeneralSecurityException, InterruptedException {
         List<String> others = Firewall.readOthers(root.resolve(Firewall.OTHERS));
-        Roster roster = Roster.of(listedHosts(wish.hosts(), others), wish.hosts(), wish.removed());
-        List<Host> hosts = roster.after().stream()
+        HostChange change = HostChange.of(listedHosts(wish.hosts(), others), wish.hosts(), wish.removed());
+        List<Host> hosts = change.after().stream()
                 .filter(host -> known.containsKey(host) || wish.hosts().contains(host))
                 .toList();
         requireFitting(wish, hosts);
         requireTokens();
         Map<Host, SettingsText> texts =
-                new HostSettings(root, known, layout.orElse(wish.layout()), findings).after(wish, roster, hosts);
+                new HostSettings(root, known, layout.orElse(wish.layout()), findings).after(wish, change, hosts);
         Map<Host, CarabinerOptions> settings = HostSettings.load(texts);
         Authority authority = has(CA_KEY) || has(CA) || !known.isEmpty() ? readAuthority() : Authority.create();
         Map<Host, Issued> certificates = new LinkedHashMap<>();
@@ -135,7 +135,7 @@ public final class ClusterFolder {
 
         FolderWriter writer = new FolderWriter(root);
         addOwnFiles(writer, wish.layout(), authority);
-        new AdminFile(root, writer, findings).write(roster, settings);
+        new AdminFile(root, writer, findings).write(change, settings);
         for (SettingsText text : texts.values()) {
             writer.put(text.path(), text.file().bytes());
         }
@@ -144,20 +144,20 @@ public final class ClusterFolder {
                     file(certificate.getKey(), CERTIFICATE),
                     certificate.getValue().pem().getBytes(UTF_8));
         }
-        Firewall firewall = new Firewall(Stream.concat(roster.after().stream().map(Host::address), others.stream())
+        Firewall firewall = new Firewall(Stream.concat(change.after().stream().map(Host::address), others.stream())
                 .distinct()
                 .sorted()
                 .toList());
         for (Map.Entry<Host, CarabinerOptions> host : settings.entrySet()) {
             completeHost(writer, host.getKey(), host.getValue(), wish.layout(), firewall);
         }
-        recordHosts(writer, roster, wish);
-        noteSkipped(roster, hosts);
+        recordHosts(writer, change, wish);
+        noteSkipped(change, hosts);
 
         List<Host> added =
                 hosts.stream().filter(host -> !known.containsKey(host)).toList();
         Report report =
-                new Report(root, wish.layout(), hosts, added, roster.gone(), writer.written(), firewall.isPossible());
+                new Report(root, wish.layout(), hosts, added, change.gone(), writer.written(), firewall.isPossible());
         return new Outcome(
                 report.text(certificates.values().stream().map(Issued::ends).toList(), authority.ends(), findings),
                 findings.faults().isEmpty());
@@ -237,13 +237,13 @@ public final class ClusterFolder {
     }
 
     /** Comes last, so that a run that has failed can be repeated. */
-    private void recordHosts(FolderWriter writer, Roster roster, Wish wish) throws IOException {
+    private void recordHosts(FolderWriter writer, HostChange change, Wish wish) throws IOException {
         Map<String, Object> hosts = new TreeMap<>();
-        roster.after().stream()
+        change.after().stream()
                 .filter(host ->
                         !host.name().equals(host.address()) || has(host.name()) || recorded.containsKey(host.name()))
                 .forEach(host -> hosts.put(host.name(), host.address()));
-        for (Host gone : roster.gone()) {
+        for (Host gone : change.gone()) {
             if (known.containsKey(gone) && !hosts.containsKey(gone.name())) {
                 Path grave =
                         Files.createTempDirectory(Files.createDirectories(root.resolve(REMOVED)), gone.name() + "-");
@@ -264,10 +264,10 @@ public final class ClusterFolder {
                 (first.toJson().put("httpNames", names).put("hosts", hosts).encodePrettily() + "\n").getBytes(UTF_8));
     }
 
-    private void noteSkipped(Roster roster, List<Host> served) {
+    private void noteSkipped(HostChange change, List<Host> served) {
         misnamed.forEach((folder, host) ->
                 findings.notes().add("skipped " + folder + ", because its settings are for " + host.name()));
-        for (Host host : roster.after()) {
+        for (Host host : change.after()) {
             if (!served.contains(host)) {
                 (misnamed.containsValue(host) || has(host.name()) ? findings.faults() : findings.notes())
                         .add("skipped " + host + ", because " + file(host, SETTINGS)

@@ -28,7 +28,7 @@ record HostSettings(Path root, Map<Host, CarabinerOptions> known, Layout first, 
     private static final String JOIN = "cluster.join";
 
     /** Returns the texts for these hosts. With {@code --renew}, old hosts get further HTTP names too. */
-    Map<Host, SettingsText> after(ClusterFolder.Wish wish, Roster roster, List<Host> hosts) throws IOException {
+    Map<Host, SettingsText> after(ClusterFolder.Wish wish, HostChange change, List<Host> hosts) throws IOException {
         Map<Host, SettingsText> texts = new LinkedHashMap<>();
         for (Host host : hosts) {
             Optional<Host> old = known.keySet().stream()
@@ -39,8 +39,8 @@ record HostSettings(Path root, Map<Host, CarabinerOptions> known, Layout first, 
         Map<Host, CarabinerOptions> loaded = load(texts);
         loaded.forEach((host, settings) -> {
             List<JoinAddress> join = settings.cluster().join();
-            if (join.size() < 3 || join.stream().anyMatch(entry -> roster.isGone(entry.host()))) {
-                texts.computeIfPresent(host, (same, text) -> text.with(JOIN, roster.join(join, loaded)));
+            if (join.size() < 3 || join.stream().anyMatch(entry -> change.isGone(entry.host()))) {
+                texts.computeIfPresent(host, (same, text) -> text.with(JOIN, change.join(join, loaded)));
             }
         });
         return texts;

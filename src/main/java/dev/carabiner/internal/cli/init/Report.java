@@ -29,7 +29,7 @@ record Report(
         boolean hasFirewall) {
     private static final String PORTS_AND_SECRETS = """
 
-            Port 5801 has no encryption or authentication, and whoever reaches it can stop members.
+            Port 5801 has no encryption or authentication, and any host with access can stop members.
             Open ports 5701, 5801 and 5901 between the members only. Clients need port 8080.
             If "ip route get" shows that a host reaches the others from another address, put that into other-members.txt.
             Keep ca-key.pem and admin.env secret, and back them up. No host needs them.

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  *
  * @param before including those whose folder is missing
  */
-record Roster(List<Host> before, List<Host> after) {
+record HostChange(List<Host> before, List<Host> after) {
     private static final int LEAST_HOSTS = 3;
 
     /**
@@ -24,7 +24,7 @@ record Roster(List<Host> before, List<Host> after) {
      * @param given new hosts, and new addresses of old ones
      * @param removed names or addresses
      */
-    static Roster of(List<Host> before, List<Host> given, List<String> removed) {
+    static HostChange of(List<Host> before, List<Host> given, List<String> removed) {
         List<Host> after = new ArrayList<>(before);
         for (String name : removed) {
             require(
@@ -57,7 +57,7 @@ record Roster(List<Host> before, List<Host> after) {
                 "HOST",
                 after.size() + " given",
                 "3 to " + Layout.LIST_LIMIT + " for a new cluster; with fewer, a lock can be granted twice");
-        return new Roster(before, after);
+        return new HostChange(before, after);
     }
 
     /** Returns the hosts that are removed, and the old addresses of those that have moved. */
