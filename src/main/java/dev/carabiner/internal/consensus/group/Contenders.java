@@ -182,6 +182,9 @@ public final class Contenders {
     /**
      * Whether any leader would be starved: each voter has given way already, or one has while this
      * member is still warming up. The former ends early if this member recovers, or another restarts.
+     *
+     * <p>The same holds while this member compiles the code for a new load. Its successor would have
+     * to compile it too, and to claim the shards besides.
      */
     boolean areAllStarved(Generation present) {
         long gaveWay = present.members()
@@ -191,7 +194,9 @@ public final class Contenders {
         if (gaveWay == present.members().count()) {
             stayUntil = age().plus(STAY_PERIOD);
         }
-        return age().compareTo(stayUntil) < 0 || (gaveWay > 0 && age().compareTo(WARM_UP) < 0);
+        return health.isBusyCompiling()
+                || age().compareTo(stayUntil) < 0
+                || (gaveWay > 0 && age().compareTo(WARM_UP) < 0);
     }
 
     void onGaveWay() {
