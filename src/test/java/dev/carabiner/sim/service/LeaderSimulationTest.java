@@ -109,18 +109,18 @@ class LeaderSimulationTest {
             workBeside(cluster, leader, ofSeconds(1), 60, 100);
             starveWhile(cluster, leader, () -> true);
 
-            workBeside(cluster, leader, ofSeconds(10), 60, 100);
+            workBeside(cluster, leader, ofSeconds(5), 60, 100);
+            workBeside(cluster, leader, ofSeconds(8), 60, 0); // One long compilation.
             assertThat(cluster.takeLeaderChanges()).as("compilers").isZero();
 
-            if (cause.equals("disk")) {
-                cluster.directories.disk(leader.name()).delaySyncs(ofMillis(900));
+            switch (cause) {
+                case "limit" -> workBeside(cluster, leader, ofSeconds(4), 10, 100);
+                case "application" -> workBeside(cluster, leader, ofSeconds(12), 60, 0);
+                default -> {
+                    cluster.directories.disk(leader.name()).delaySyncs(ofMillis(900));
+                    workBeside(cluster, leader, ofSeconds(8), 60, 100);
+                }
             }
-            workBeside(
-                    cluster,
-                    leader,
-                    ofSeconds(5),
-                    cause.equals("limit") ? 10 : 60,
-                    cause.equals("application") ? 0 : 100);
             assertThat(cluster.takeLeaderChanges()).as(cause).isOne();
         }
     }

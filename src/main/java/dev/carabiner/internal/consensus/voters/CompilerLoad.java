@@ -4,6 +4,7 @@ import dev.carabiner.internal.ports.Ticker;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.function.ToLongFunction;
 
 /** Detects that this process has processor time, and that its JIT compilers compete for it. */
 final class CompilerLoad {
@@ -11,20 +12,24 @@ final class CompilerLoad {
     private static final Duration WINDOW = Duration.ofSeconds(2);
 
     /** A process with less of a core would be short of it without its compilers too. */
-    private static final double MIN_CORES = 1.0 / 3;
+    private static final double MIN_CORES = 0.25;
 
-    /** The part of the time spent compiling. It is low, because a compilation counts only when it ends. */
-    private static final double MIN_COMPILING_SHARE = 0.1;
+    private static final double MIN_COMPILING_SHARE = 0.5;
+
+    /** For how long busy compilers may seem idle: the JVM counts a compilation only when it ends. */
+    private static final Duration LONGEST_COMPILATION = Duration.ofSeconds(15);
 
     private final Ticker ticker;
 
     // Owned by the coordination context.
     private final Deque<Sample> samples = new ArrayDeque<>();
+    private long compilingUntilNanos;
 
     private record Sample(long atNanos, long processorNanos, long compilationNanos) {}
 
     CompilerLoad(Ticker ticker) {
         this.ticker = ticker;
+        this.compilingUntilNanos = ticker.nanoTime();
         sample();
     }
 
@@ -37,13 +42,19 @@ final class CompilerLoad {
                 now,
                 ticker.jvmProcessorNanos().orElse(0),
                 ticker.compilationNanos().orElse(0)));
+        if (exceeds(Sample::compilationNanos, MIN_COMPILING_SHARE)) {
+            compilingUntilNanos = now + LONGEST_COMPILATION.toNanos();
+        }
     }
 
     boolean isHigh() {
+        return ticker.nanoTime() - compilingUntilNanos < 0 && exceeds(Sample::processorNanos, MIN_CORES);
+    }
+
+    private boolean exceeds(ToLongFunction<Sample> counter, double shareOfTime) {
         Sample first = samples.getFirst();
         Sample last = samples.getLast();
-        long passedNanos = last.atNanos() - first.atNanos();
-        return last.processorNanos() - first.processorNanos() > passedNanos * MIN_CORES
-                && last.compilationNanos() - first.compilationNanos() > passedNanos * MIN_COMPILING_SHARE;
+        return counter.applyAsLong(last) - counter.applyAsLong(first)
+                > (last.atNanos() - first.atNanos()) * shareOfTime;
     }
 }
