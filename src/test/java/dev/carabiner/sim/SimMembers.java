@@ -187,8 +187,8 @@ public final class SimMembers {
         String id = context.name();
         LiveMembers seen = engine.join(id, context);
         group.ifPresent(here -> here.join(id, context, journal));
-        LiveMembers live =
-                group.map(here -> here.asLeader(id, seen, registerBytes)).orElseGet(() -> ledByTheFirst(id, seen));
+        LiveMembers live = group.map(here -> here.asLeader(id, seen, () -> registerBytes.getAsLong()))
+                .orElseGet(() -> ledByTheFirst(id, seen));
         Member self = new Member(
                 name,
                 id,

@@ -28,9 +28,6 @@ final class LockPlacement {
      */
     static final Duration DELAY = Duration.ofSeconds(3);
 
-    /** From this size of the registers on, the shards are spread: 5,000 to 10,000 leases. */
-    static final long LARGE_BYTES = 1 << 20;
-
     /**
      * How long a table is large before its shards leave an active owner. A burst is over by then, and
      * a move at its peak would stall all callers for seconds.
@@ -44,7 +41,7 @@ final class LockPlacement {
     static final Duration PART_INTERVAL = Duration.ofSeconds(2);
 
     /** Shards return to one owner only below this size, so that they do not move back and forth. */
-    static final long SMALL_BYTES = LARGE_BYTES / 4;
+    static final long SMALL_BYTES = RingView.LARGE_TABLE_BYTES / 4;
 
     /** The first format in which a member can take its shards in parts. */
     private static final int ARRIVAL_FORMAT = 7;
@@ -82,7 +79,7 @@ final class LockPlacement {
         long since = (owner.filter(live::isFollowedBy).isPresent() ? ownerSinceNanos : sinceNanos).orElse(nowNanos);
         leader = live.leader();
         sinceNanos = live.leads() ? OptionalLong.of(since) : OptionalLong.empty();
-        largeNanos = registerBytes.getAsLong() >= (partsDue() > 0 ? SMALL_BYTES : LARGE_BYTES)
+        largeNanos = registerBytes.getAsLong() >= (partsDue() > 0 ? SMALL_BYTES : RingView.LARGE_TABLE_BYTES)
                 ? OptionalLong.of(largeNanos.orElse(nowNanos))
                 : OptionalLong.empty();
         seenOwner = owner;
@@ -109,8 +106,8 @@ final class LockPlacement {
                 .filter(member -> member.state() == MemberState.ACTIVE)
                 .toList();
         boolean leads = sinceNanos.isPresent();
-        boolean large =
-                registerBytes.getAsLong() >= (before.isPresent() && partsDue() == 0 ? LARGE_BYTES : SMALL_BYTES);
+        boolean large = registerBytes.getAsLong()
+                >= (before.isPresent() && partsDue() == 0 ? RingView.LARGE_TABLE_BYTES : SMALL_BYTES);
         boolean stays = before.filter(id -> isAmong(id, active)).isPresent();
         boolean lasts = partsDue() == RingView.PARTS;
         if (areWeighted(members) || (leads && (spread || (large && (lasts || !stays))))) {

@@ -31,6 +31,9 @@ public record RingView(
     /** Shard i belongs to part i modulo this. */
     public static final int PARTS = 8;
 
+    /** From this size of the registers on, the shards are spread: 5,000 to 10,000 leases. */
+    public static final long LARGE_TABLE_BYTES = 1 << 20;
+
     /**
      * The members that take their shards of a large table in parts.
      *

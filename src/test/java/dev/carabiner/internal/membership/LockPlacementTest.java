@@ -101,10 +101,10 @@ final class LockPlacementTest {
     void largeTable_isSpreadUntilItIsSmallAgain() {
         placement.update(new Lead(true), Optional.empty(), 0);
 
-        registerBytes = LockPlacement.LARGE_BYTES - 1;
+        registerBytes = RingView.LARGE_TABLE_BYTES - 1;
         assertThat(owner("a", A, B)).contains("a");
         assertThat(owner(null, A, B)).isEmpty();
-        registerBytes = LockPlacement.LARGE_BYTES;
+        registerBytes = RingView.LARGE_TABLE_BYTES;
         assertThat(owner("dead", A, B)).isEmpty();
         registerBytes = LockPlacement.SMALL_BYTES - 1;
         assertThat(owner(null, A, B)).contains("a");
@@ -114,19 +114,19 @@ final class LockPlacementTest {
     void table_thatIsLargeOnlyInBursts_staysWithItsOwner() {
         long delay = LockPlacement.SPREAD_DELAY.toNanos();
 
-        assertThat(ownerAt(0, LockPlacement.LARGE_BYTES)).contains("a");
+        assertThat(ownerAt(0, RingView.LARGE_TABLE_BYTES)).contains("a");
         assertThat(ownerAt(1, 0)).contains("a");
-        assertThat(ownerAt(2, LockPlacement.LARGE_BYTES)).contains("a");
-        assertThat(ownerAt(delay + 1, LockPlacement.LARGE_BYTES)).contains("a");
+        assertThat(ownerAt(2, RingView.LARGE_TABLE_BYTES)).contains("a");
+        assertThat(ownerAt(delay + 1, RingView.LARGE_TABLE_BYTES)).contains("a");
         assertThat(placement.spreadParts(0)).isZero();
     }
 
     @Test
     void table_thatStaysLarge_leavesItsOwnerPartByPart() {
-        assertThat(ownerAt(0, LockPlacement.LARGE_BYTES)).contains("a");
+        assertThat(ownerAt(0, RingView.LARGE_TABLE_BYTES)).contains("a");
         long nanos = LockPlacement.SPREAD_DELAY.toNanos();
         for (int parts = 1; parts < RingView.PARTS; parts++) {
-            assertThat(ownerAt(nanos, LockPlacement.LARGE_BYTES)).contains("a");
+            assertThat(ownerAt(nanos, RingView.LARGE_TABLE_BYTES)).contains("a");
             assertThat(placement.spreadParts(parts - 1)).isEqualTo(parts);
             nanos += LockPlacement.PART_INTERVAL.toNanos();
         }

@@ -6,6 +6,7 @@ import dev.carabiner.Member;
 import dev.carabiner.MemberState;
 import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.ports.LiveMembers;
+import dev.carabiner.internal.ports.RingView;
 import dev.carabiner.ring.RingHash;
 import dev.carabiner.sim.SimContext;
 import dev.carabiner.sim.SimScheduler;
@@ -171,7 +172,7 @@ class MembershipReconcilerTest {
                 "",
                 true,
                 false);
-        LockPlacement placement = new LockPlacement("s1", false, () -> LockPlacement.LARGE_BYTES);
+        LockPlacement placement = new LockPlacement("s1", false, () -> RingView.LARGE_TABLE_BYTES);
         placement.update(new Lead(true), Optional.of("s1"), 0);
         placement.update(new Lead(true), Optional.of("s1"), LockPlacement.SPREAD_DELAY.toNanos());
         MembershipReconciler rules =

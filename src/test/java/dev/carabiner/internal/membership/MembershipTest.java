@@ -58,7 +58,7 @@ class MembershipTest {
 
     @Test
     void start_besideALargeTable_takesTheShardsInParts() {
-        cluster.registerBytes(() -> LockPlacement.LARGE_BYTES);
+        cluster.registerBytes(() -> RingView.LARGE_TABLE_BYTES);
         SimMember first = startAll(2).get(0);
         scheduler.runFor(Duration.ofMinutes(1));
         List<Long> owned = new ArrayList<>();

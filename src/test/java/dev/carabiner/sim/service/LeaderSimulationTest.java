@@ -141,6 +141,33 @@ class LeaderSimulationTest {
     }
 
     @TimedSeeds
+    void stoppingLeader_ofALargeTable_leadsUntilItsShardsHaveMoved_unlessItIsFar(long seed) {
+        for (Duration roundTrip : List.of(ofMillis(40), ofMillis(250))) {
+            TimedCluster cluster = started(seed, 32); // Enough that the ring gives each member some.
+            cluster.enlargeRegisters();
+            TimedCluster.HOSTS.forEach(host -> cluster.distance(host, roundTrip));
+            cluster.followers().forEach(host -> {
+                host.keep(12);
+                host.cycle(PACE);
+            });
+            cluster.pass(ofSeconds(40));
+            TimedHost leader = cluster.leader();
+
+            leader.terminate();
+            for (int step = 0; step < 500 && cluster.leads(leader); step++) {
+                cluster.pass(ofMillis(20));
+            }
+
+            assertThat(leader.service.isIdle())
+                    .as("no shards at the change of leader")
+                    .isEqualTo(roundTrip.toMillis() == 40);
+            cluster.pass(ofSeconds(15));
+            assertThat(cluster.running()).doesNotContain(leader);
+            assertThat(cluster.lostLeases()).isZero();
+        }
+    }
+
+    @TimedSeeds
     void farLeader_handsOverOnce_afterTenSeconds(long seed) {
         TimedCluster cluster = started(seed);
         TimedHost caller = cluster.followers().get(0);
@@ -237,7 +264,11 @@ class LeaderSimulationTest {
     }
 
     private static TimedCluster started(long seed) {
-        TimedCluster cluster = new TimedCluster(seed, 4, true);
+        return started(seed, 4);
+    }
+
+    private static TimedCluster started(long seed, int shards) {
+        TimedCluster cluster = new TimedCluster(seed, shards, true);
         cluster.members.registerBytes(() -> 0);
         TimedCluster.HOSTS.forEach(cluster::start);
         cluster.pass(cluster.scheduler.between(ofSeconds(8), ofSeconds(10)));

@@ -9,6 +9,7 @@ import dev.carabiner.internal.lock.Shards;
 import dev.carabiner.internal.lock.messages.MemberMessageCodec;
 import dev.carabiner.internal.lock.rules.LockLimits;
 import dev.carabiner.internal.lock.service.LockMember;
+import dev.carabiner.internal.ports.RingView;
 import dev.carabiner.sim.SimBus;
 import dev.carabiner.sim.SimContext;
 import dev.carabiner.sim.SimDirectories;
@@ -18,6 +19,7 @@ import dev.carabiner.sim.SimMembers.SimMember;
 import dev.carabiner.sim.SimRegister;
 import dev.carabiner.sim.SimScheduler;
 import dev.carabiner.sim.locks.LockHistory;
+import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -94,6 +96,18 @@ final class TimedCluster {
         bus.listen(member.id(), service::onMessage);
         context.enter(service::start);
         hosts.add(new TimedHost(members, member, service));
+    }
+
+    /** Makes the registers as large as thousands of leases would. */
+    void enlargeRegisters() {
+        members.registerBytes(() -> RingView.LARGE_TABLE_BYTES);
+        SimRegister ballast = new SimRegister(scheduler, members.network(), "ballast");
+        ballast.keptBy(group);
+        SimMember writer = leader().member;
+        Buffer value = Buffer.buffer(new byte[(int) RingView.LARGE_TABLE_BYTES]);
+        writer.context().run(() -> {
+            var unused = ballast.port(writer.id(), writer.context()).compareAndSet(null, value);
+        });
     }
 
     List<TimedHost> running() {

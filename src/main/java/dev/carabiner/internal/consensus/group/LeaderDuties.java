@@ -15,6 +15,7 @@ import dev.carabiner.internal.consensus.voters.OtherMembers;
 import dev.carabiner.internal.consensus.voters.Succession;
 import dev.carabiner.internal.consensus.voters.VoterPlan;
 import dev.carabiner.internal.consensus.voters.VoterSelection;
+import dev.carabiner.internal.ports.RingView;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -42,6 +43,9 @@ public final class LeaderDuties {
 
     /** How long a voter must be healthy, and better by priority or distance. */
     private static final Duration PREFERENCE_DELAY = Duration.ofSeconds(10);
+
+    /** Below this round trip, a large table takes longer to claim than a handover spends on the network. */
+    private static final Duration NEAR_LIMIT = Duration.ofMillis(50);
 
     private final String self;
     private final VoterPlan plan;
@@ -175,10 +179,19 @@ public final class LeaderDuties {
                     .filter(id -> !id.equals(self) && leading.isUpToDate(id))
                     .toList();
             List<String> successors = Succession.order(contenders.among(rest));
-            if (successors.size() >= leading.generation().majority()) {
+            if (successors.size() >= leading.generation().majority() && !leadsToTheEnd(leading)) {
                 handOver(leading, successors.get(0));
             }
         });
+    }
+
+    /**
+     * The shards of a large table do not follow the lead, and a successor that is busy with claiming them
+     * would delay every commit. But to move shards and lead one after the other takes more round trips.
+     */
+    private boolean leadsToTheEnd(Seat leading) {
+        return leading.registers().bytes() >= RingView.LARGE_TABLE_BYTES
+                && contenders.toQuorum().compareTo(NEAR_LIMIT) < 0;
     }
 
     private void handOver(Seat leading, String successor) {
