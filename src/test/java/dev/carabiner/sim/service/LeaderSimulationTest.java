@@ -143,7 +143,7 @@ class LeaderSimulationTest {
     @TimedSeeds
     void stoppingLeader_ofALargeTable_leadsUntilItsShardsHaveMoved_unlessItIsFar(long seed) {
         for (Duration roundTrip : List.of(ofMillis(40), ofMillis(250))) {
-            TimedCluster cluster = started(seed, 32); // Enough that the ring gives each member some.
+            TimedCluster cluster = started(new TimedCluster(seed, 32, true)); // Each member gets some shards.
             cluster.enlargeRegisters();
             TimedCluster.HOSTS.forEach(host -> cluster.distance(host, roundTrip));
             cluster.followers().forEach(host -> {
@@ -216,6 +216,21 @@ class LeaderSimulationTest {
     }
 
     @TimedSeeds
+    void leaderOfALargeTable_thatGivesUpItsVote_choosesTheHigherPriority(long seed) {
+        TimedCluster cluster = started(new TimedCluster(seed, 4, false));
+        cluster.enlargeRegisters();
+        TimedHost heir = cluster.followers().get((int) (seed % 2));
+        cluster.group.priority(cluster.leader().name(), 2);
+        cluster.group.priority(heir.name(), 1);
+        cluster.pass(ofSeconds(3));
+
+        cluster.leader().terminate();
+        cluster.pass(ofSeconds(3));
+
+        assertThat(cluster.leader()).isSameAs(heir);
+    }
+
+    @TimedSeeds
     void stoppingLeader_choosesTheHigherPriority(long seed) {
         TimedCluster cluster = started(seed);
         TimedHost heir = cluster.followers().get((int) (seed % 2));
@@ -264,11 +279,10 @@ class LeaderSimulationTest {
     }
 
     private static TimedCluster started(long seed) {
-        return started(seed, 4);
+        return started(new TimedCluster(seed, 4, true));
     }
 
-    private static TimedCluster started(long seed, int shards) {
-        TimedCluster cluster = new TimedCluster(seed, shards, true);
+    private static TimedCluster started(TimedCluster cluster) {
         cluster.members.registerBytes(() -> 0);
         TimedCluster.HOSTS.forEach(cluster::start);
         cluster.pass(cluster.scheduler.between(ofSeconds(8), ofSeconds(10)));

@@ -111,7 +111,7 @@ public final class LeaderDuties {
                                 || absent.isOutdated(seat.registers())))
                 .filter(voters -> livenessCheck.isComplete(reachableOthers(voters), nowNanos))
                 .ifPresent(voters -> {
-                    String preferredLeader = !voters.contains(self) ? "" : stops ? successor(voters) : self;
+                    String preferredLeader = preferredLeader(seat, voters, stops);
                     var unused = operations.once(absent.seal(present, seat.registers(), voters, preferredLeader));
                 });
         if (quiet.shouldCompact(seat.logBytes(), seat.registers()::bytes, nowNanos)
@@ -129,6 +129,16 @@ public final class LeaderDuties {
                 .filter(id -> VoterIds.isDurable(id) && others.isOut(present, id))
                 .collect(Collectors.toSet());
         return VoterSelection.next(present, members, out, plan);
+    }
+
+    private String preferredLeader(Seat leading, List<String> voters, boolean stops) {
+        if (voters.contains(self)) {
+            return stops ? successor(voters) : self;
+        }
+        // Any other leader that leaves has already looked for a successor, in onStopping.
+        return leadsToTheEnd(leading)
+                ? successor(voters.stream().filter(leading::isUpToDate).toList())
+                : "";
     }
 
     private String successor(List<String> voters) {
@@ -170,7 +180,10 @@ public final class LeaderDuties {
         }
     }
 
-    /** Hands the lead over as the first step of a shutdown, so that the shards move once, to the new leader. */
+    /**
+     * Hands the lead over as the first step of a shutdown, so that the shards move once, to the new
+     * leader. The exception is {@link #leadsToTheEnd}.
+     */
     public void onStopping(Optional<Seat> seat) {
         contenders.onStopping();
         seat.filter(Seat::isLeader).ifPresent(leading -> {

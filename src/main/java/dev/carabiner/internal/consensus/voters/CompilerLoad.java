@@ -23,6 +23,9 @@ final class CompilerLoad {
 
     // Owned by the coordination context.
     private final Deque<Sample> samples = new ArrayDeque<>();
+    /** The last sample before the window, so that a stall does not shorten it. */
+    private Sample first;
+
     private long compilingUntilNanos;
 
     private record Sample(long atNanos, long processorNanos, long compilationNanos) {}
@@ -30,18 +33,16 @@ final class CompilerLoad {
     CompilerLoad(Ticker ticker) {
         this.ticker = ticker;
         this.compilingUntilNanos = ticker.nanoTime();
-        sample();
+        this.first = read();
+        samples.add(first);
     }
 
     void sample() {
         long now = ticker.nanoTime();
-        while (samples.size() > 1 && now - samples.getFirst().atNanos() > WINDOW.toNanos()) {
-            samples.removeFirst();
+        while (!samples.isEmpty() && now - samples.getFirst().atNanos() >= WINDOW.toNanos()) {
+            first = samples.removeFirst();
         }
-        samples.add(new Sample(
-                now,
-                ticker.jvmProcessorNanos().orElse(0),
-                ticker.compilationNanos().orElse(0)));
+        samples.add(read());
         if (exceeds(Sample::compilationNanos, MIN_COMPILING_SHARE)) {
             compilingUntilNanos = now + LONGEST_COMPILATION.toNanos();
         }
@@ -51,8 +52,14 @@ final class CompilerLoad {
         return ticker.nanoTime() - compilingUntilNanos < 0 && exceeds(Sample::processorNanos, MIN_CORES);
     }
 
+    private Sample read() {
+        return new Sample(
+                ticker.nanoTime(),
+                ticker.jvmProcessorNanos().orElse(0),
+                ticker.compilationNanos().orElse(0));
+    }
+
     private boolean exceeds(ToLongFunction<Sample> counter, double shareOfTime) {
-        Sample first = samples.getFirst();
         Sample last = samples.getLast();
         return counter.applyAsLong(last) - counter.applyAsLong(first)
                 > (last.atNanos() - first.atNanos()) * shareOfTime;

@@ -67,7 +67,7 @@ public final class OwnHealth {
         return Duration.ofNanos(LongStream.of(stallNanos).max().orElseThrow());
     }
 
-    /** Whether the JIT compilers explain a lag of this member, and neither a CPU limit nor its disk does. */
+    /** Whether the JIT compilers may explain a lag of this member, whose disk is not slow. */
     public boolean isBusyCompiling() {
         return compilers.isHigh() && storage.lag().compareTo(SlowVoters.SLOW_LIMIT) < 0;
     }
