@@ -219,20 +219,15 @@ class LeaderSimulationTest {
     void leaderOfALargeTable_thatGivesUpItsVote_choosesTheHigherPriority(long seed) {
         TimedCluster cluster = started(new TimedCluster(seed, 4, false));
         cluster.enlargeRegisters();
-        TimedHost heir = cluster.followers().get((int) (seed % 2));
-        cluster.group.priority(cluster.leader().name(), 2);
-        cluster.group.priority(heir.name(), 1);
-        cluster.pass(ofSeconds(3));
-
-        cluster.leader().terminate();
-        cluster.pass(ofSeconds(3));
-
-        assertThat(cluster.leader()).isSameAs(heir);
+        assertSuccessorByPriority(cluster, seed);
     }
 
     @TimedSeeds
     void stoppingLeader_choosesTheHigherPriority(long seed) {
-        TimedCluster cluster = started(seed);
+        assertSuccessorByPriority(started(seed), seed);
+    }
+
+    private static void assertSuccessorByPriority(TimedCluster cluster, long seed) {
         TimedHost heir = cluster.followers().get((int) (seed % 2));
         cluster.group.priority(cluster.leader().name(), 2);
         cluster.group.priority(heir.name(), 1);
