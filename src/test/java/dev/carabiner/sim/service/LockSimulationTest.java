@@ -73,6 +73,13 @@ class LockSimulationTest {
         }
     }
 
+    /** In this seed, a verticle is undeployed while its call waits behind a refused one. */
+    @Test
+    void getLockCancelledBeforeItIsSent_allPromisesHold() {
+        assertThat(SimulationTally.of(SimulationTally.Kind.ANY, 14_071, 1).failures())
+                .isEmpty();
+    }
+
     private static void tell(long seed) {
         LockSimulation simulation = new LockSimulation(seed);
         simulation.scheduler().readAlong(System.out::println);

@@ -1,9 +1,11 @@
 package dev.carabiner.sim.service;
 
 import dev.carabiner.internal.holder.HolderLocks;
+import dev.carabiner.internal.holder.lease.HolderContext;
 import dev.carabiner.internal.lock.shareddata.MemberLocks;
 import dev.carabiner.internal.lock.shareddata.SharedDataLocks;
 import dev.carabiner.internal.protocol.LockBounds;
+import dev.carabiner.internal.values.LeaseId;
 import dev.carabiner.internal.values.LeaseRequest;
 import dev.carabiner.sim.SimContext;
 import dev.carabiner.sim.locks.Demand;
@@ -41,7 +43,7 @@ final class SimulationApplication {
 
     // Owned by the simulation, which has one thread.
     private final Map<String, Demand> demands = new HashMap<>();
-    /** Calls of {@code getLock} have no name. They reach the link in the order in which they were made. */
+    /** Calls of {@code getLock} have no name. They draw their lease ids in order, but not all reach the link. */
     private final Queue<Demand> getLocks = new ArrayDeque<>();
 
     private final List<SimulationVerticle> verticles = new ArrayList<>();
@@ -52,11 +54,13 @@ final class SimulationApplication {
     static SimulationApplication inMember(SimulationCluster cluster, SimulationNode node) {
         SimulationApplication application =
                 new SimulationApplication(cluster, node.context(), new SimulationLink.Inside(node, node.link(BOUNDS)));
+        Map<LeaseId, Demand> asked = new HashMap<>();
+        HolderContext holder = application.holder.reportingLeaseIds(id -> asked.put(id, application.getLocks.remove()));
         SimulationLink link = new SimulationLink(
                 cluster,
                 new SimulationLink.Inside(node, node.link(SharedDataLocks.BOUNDS)),
-                request -> application.getLocks.remove());
-        application.sharedData = Optional.of(new SharedDataLocks(application.holder, link, node.id()));
+                request -> asked.get(request.key().leaseId()));
+        application.sharedData = Optional.of(new SharedDataLocks(holder, link, node.id()));
         return application;
     }
 
