@@ -2,9 +2,9 @@ package dev.carabiner.sim.locks;
 
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockReply;
+import dev.carabiner.internal.values.LeaseKey;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -13,20 +13,21 @@ import java.util.Set;
 public final class CancelCheck implements LockCheck {
     @Override
     public Optional<String> violation(LockHistory history) {
-        Map<List<?>, Set<LockCommand.Acquire>> queued = new HashMap<>();
+        Map<Optional<LeaseKey>, Map<String, Set<LockCommand.Acquire>>> queued = new HashMap<>();
         for (LockHistory.Said said : history.said()) {
             Asked asked = history.asked().get(said.to());
             if (asked == null) {
                 continue; // The refusal of a reclaim.
             }
-            List<?> wait = List.of(said.owner(), asked.key());
+            Map<String, Set<LockCommand.Acquire>> byOwner =
+                    queued.computeIfAbsent(asked.key(), first -> new HashMap<>());
             if (said.reply() instanceof LockReply.Queued && asked.command instanceof LockCommand.Acquire acquire) {
-                queued.computeIfAbsent(wait, first -> new HashSet<>()).add(acquire);
+                byOwner.computeIfAbsent(said.owner(), first -> new HashSet<>()).add(acquire);
             } else if (said.reply() instanceof LockReply.Granted || said.reply() instanceof LockReply.Renewed) {
-                queued.remove(wait); // What is cancelled later under that id may be a try.
+                byOwner.clear(); // The wait is over. What is cancelled later under that id may be a try.
             } else if (said.reply() instanceof LockReply.Cancelled cancelled
-                    && queued.containsKey(wait)
-                    && queued.remove(wait).stream().anyMatch(acquire -> !isWithdrawn(history, acquire, said))
+                    && byOwner.containsKey(said.owner())
+                    && byOwner.remove(said.owner()).stream().anyMatch(acquire -> !isWithdrawn(history, acquire, said))
                     && asked.command instanceof LockCommand.Cancel cancel
                     && cancelled.ended()
                     && cancelled.token().isEmpty()

@@ -108,8 +108,12 @@ final class ScriptedHistory {
     }
 
     void reply(AttemptId to, LockReply reply) {
+        reply(OWNER, to, reply);
+    }
+
+    void reply(String owner, AttemptId to, LockReply reply) {
         MemberMessage.Replies.AttemptReply item = new MemberMessage.Replies.AttemptReply(to.number(), reply);
-        deliver(OWNER, COORDINATOR, new MemberMessage.Replies(1, List.of(item)));
+        deliver(owner, COORDINATOR, new MemberMessage.Replies(1, List.of(item)));
     }
 
     void push(Push... pushes) {

@@ -151,6 +151,18 @@ class WaitChecksTest {
         assertThat(new CancelCheck().violation(history)).isEmpty();
     }
 
+    @Test
+    void cancel_ofATryUnderTheIdOfAWaitThatAnotherOwnerGranted_needsNoPush() {
+        queue(PASSED, Optional.empty(), MIDDLE);
+        AttemptId retry = script.send(
+                by -> new LockCommand.Acquire(by, INVOCATION.number(), PASSED, true, Optional.of(MIDDLE), 0));
+        script.reply(
+                "another owner", retry, new LockReply.Granted(lease(PASSED, 2).token(), 10_000));
+        cancel();
+
+        assertThat(new CancelCheck().violation(history)).isEmpty();
+    }
+
     private static LeaseRequest permit(String id, int limit) {
         return new LeaseRequest(key(id), LockMode.PERMIT, 1, limit, 10_000, id, "{}", "");
     }
