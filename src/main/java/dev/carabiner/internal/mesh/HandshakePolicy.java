@@ -3,7 +3,6 @@ package dev.carabiner.internal.mesh;
 import dev.carabiner.internal.ports.Ticker;
 import dev.carabiner.internal.ports.Timers;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,8 +19,6 @@ final class HandshakePolicy {
     private static final long PROBE_TIMEOUT_NANOS = Duration.ofMillis(500).toNanos();
 
     private static final Duration PROBE_INTERVAL = Duration.ofMillis(50);
-    /** How long a refused member counts as present. If it runs, it dials again by then. */
-    private static final long REFUSED_TIMEOUT_NANOS = Duration.ofSeconds(3).toNanos();
 
     private final Connections connections;
     private final Function<String, Optional<String>> wantedName;
@@ -29,12 +26,9 @@ final class HandshakePolicy {
     private final Timers timers;
     private final Consumer<String> refusals;
     private final Map<String, Long> helloNumbers = new HelloNumbers();
-    private final Map<String, Refused> refused = new HashMap<>();
+    private final RefusedMembers refused;
     private Hello own;
     private long lastNumber;
-
-    /** A member of this cluster that this one has refused. */
-    private record Refused(Hello hello, long atNanos) {}
 
     /** The highest hello number of each incarnation, for a bounded number of incarnations. */
     private static final class HelloNumbers extends LinkedHashMap<String, Long> {
@@ -65,6 +59,7 @@ final class HandshakePolicy {
         this.ticker = ticker;
         this.timers = timers;
         this.refusals = refusals;
+        this.refused = new RefusedMembers(ticker);
     }
 
     String cluster() {
@@ -83,9 +78,7 @@ final class HandshakePolicy {
 
     /** Returns the members of this cluster that were refused recently, and so may still run. */
     List<Hello> recentlyRefused() {
-        long now = ticker.nanoTime();
-        refused.values().removeIf(each -> now - each.atNanos > REFUSED_TIMEOUT_NANOS);
-        return refused.values().stream().map(Refused::hello).toList();
+        return refused.recent();
     }
 
     /** Whether a refusal only means that the connection was redundant, which is no error. */
@@ -95,10 +88,7 @@ final class HandshakePolicy {
 
     /** Returns the name of a member that was refused recently because its formats are too old. */
     Optional<String> outdatedMember() {
-        return recentlyRefused().stream()
-                .filter(hello -> hello.formats().newest() < own.formats().oldest())
-                .map(Hello::name)
-                .findAny();
+        return refused.olderThan(own.formats());
     }
 
     /** Whether the given incarnation belongs to this cluster, and was refused recently. */
@@ -137,7 +127,7 @@ final class HandshakePolicy {
     private void refuse(MeshConnection connection, Hello hello, String reason) {
         boolean ofThisCluster = hello.cluster().equals(own.cluster());
         if (ofThisCluster) {
-            refused.put(hello.incarnation(), new Refused(hello, ticker.nanoTime()));
+            refused.add(hello);
         }
         // Members of all clusters on one host dial the same ports, which is not worth a warning.
         if (ofThisCluster || !connection.isLocal()) {

@@ -1,6 +1,5 @@
 package dev.carabiner.internal.mesh;
 
-import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.ports.Ticker;
 import dev.carabiner.internal.vertx.CallerPromise;
 import dev.carabiner.internal.vertx.ContextTimers;
@@ -45,15 +44,15 @@ import javax.net.ssl.SSLException;
  *
  * <p>All work runs on {@link #context}. Call each method there, unless its comment says otherwise.
  */
-public final class Mesh {
+public final class Mesh implements MeshAccess {
     private static final Logger LOG = System.getLogger(Mesh.class.getName());
     /** The notice with the ids of members that the sender cannot dial. */
     private static final String BLOCKED = "blocked";
     /** The notice with the address of the sender. */
-    private static final String ADDRESS = "address";
+    static final String ADDRESS = "address";
 
-    private static final int CONNECT_TIMEOUT_MILLIS = 1_000;
-    private static final long HANDSHAKE_TIMEOUT_MILLIS = 2_000;
+    static final int CONNECT_TIMEOUT_MILLIS = 1_000;
+    static final long HANDSHAKE_TIMEOUT_MILLIS = 2_000;
     /** The number of unfinished handshakes at which incoming connections are closed. */
     private static final int HANDSHAKE_LIMIT = 64;
     /** The pause between two connections that are closed because of their certificates. */
@@ -178,16 +177,17 @@ public final class Mesh {
         return context;
     }
 
-    /** Returns the address at which this member listens. May be called from any thread. */
+    /** Returns the clocks of this member. May be called from any thread. */
+    public Ticker ticker() {
+        return ticker;
+    }
+
+    @Override
     public Endpoint address() {
         return address;
     }
 
-    /**
-     * Changes a notice that all other members of this cluster can read.
-     *
-     * @param notice its name
-     */
+    @Override
     public void setNotice(String notice, String text) {
         assert Contexts.isCurrent(context) : "not on the coordination context";
         handshakePolicy.setNotice(notice, text);
@@ -199,10 +199,7 @@ public final class Mesh {
         noticeListeners.add(listener);
     }
 
-    /**
-     * Returns the other members of this cluster that are connected, or that were refused recently,
-     * for example because their settings differ.
-     */
+    @Override
     public List<DiscoveredMember> discoveredMembers() {
         return Stream.concat(
                         connections.all().stream().map(DiscoveredMember::of),
@@ -212,18 +209,17 @@ public final class Mesh {
                 .toList();
     }
 
-    /** Whether this member has had time to find those that started before it. */
+    @Override
     public boolean hasSearched() {
-        long now = ticker.nanoTime();
-        return seeds.areOverdue(now) || (seeds.areDialled() && handshaking.isEmpty());
+        return seeds.hasSearched(handshaking.size(), ticker.nanoTime());
     }
 
-    /** Returns a configured seed where an unknown peer listens, if any, with the reason. */
+    @Override
     public Optional<String> unknownPeer() {
         return seeds.unknownPeer();
     }
 
-    /** Returns the name of a running member whose formats are all too old for this one. */
+    @Override
     public Optional<String> outdatedMember() {
         return handshakePolicy.outdatedMember();
     }
@@ -232,12 +228,12 @@ public final class Mesh {
         return incarnation.equals(ownIncarnation) || connections.to(incarnation).isPresent();
     }
 
-    /** Returns the ids of the members that are connected. */
+    @Override
     public Set<String> connected() {
         return connections.incarnations();
     }
 
-    /** Returns the newest {@link Format} that this member and all connected ones know. */
+    @Override
     public int format() {
         return connections.format();
     }
@@ -247,30 +243,27 @@ public final class Mesh {
         return Duration.ofNanos(heartbeats.longestTimeoutNanos());
     }
 
-    /** Returns the latest hello of a connected member; empty if none came since the handshake. */
+    @Override
     public Optional<Hello> helloOf(String memberId) {
         return connections.to(memberId).flatMap(MeshConnection::hello);
     }
 
-    /** Returns the address in the hello of a connected member; empty as for {@link #helloOf}. */
+    @Override
     public Optional<String> addressOf(String memberId) {
         return helloOf(memberId).map(hello -> hello.notices().get(ADDRESS));
     }
 
-    /**
-     * Dials an address, and completes with the id of the member there. Fails if there is none; with
-     * a {@link java.net.ConnectException} if nothing listens there.
-     */
+    @Override
     public Future<String> incarnationAt(Endpoint endpoint) {
         return closed ? Future.failedFuture("this mesh is closed") : dial(endpoint);
     }
 
-    /** Returns, for each configured seed, the ids of the members that last responded there. */
+    @Override
     public List<Set<String>> membersAtSeeds() {
         return seeds.membersAtSeeds();
     }
 
-    /** Whether a member was found at a configured seed whose host name has only one address. */
+    @Override
     public boolean isListed(String memberId) {
         return seeds.isListed(memberId);
     }
@@ -290,18 +283,12 @@ public final class Mesh {
         return connections.to(memberId).isPresent();
     }
 
-    /**
-     * Sets the receiver for one kind of traffic, which gets the sender's id and the message. The
-     * message shares its memory with all bytes of the same read, so copy it to retain it for long.
-     */
+    @Override
     public void onMessage(Traffic traffic, BiConsumer<String, Buffer> receiver) {
         receivers.put(traffic, receiver);
     }
 
-    /**
-     * Adds a listener, which is called with the id of a member whenever the connection to it has
-     * ended, or could not be made: messages that were sent to it may be lost.
-     */
+    @Override
     public void onClosed(Consumer<String> listener) {
         closeListeners.add(listener);
     }
@@ -321,12 +308,7 @@ public final class Mesh {
         dials.setPeers(peers, ticker.nanoTime());
     }
 
-    /**
-     * Sends a message. If there is no connection yet, the message waits for one, up to the
-     * heartbeat timeout.
-     *
-     * @return false if the queue for that member is full, and the message is dropped
-     */
+    @Override
     public boolean send(String memberId, Traffic traffic, Buffer message) {
         assert Contexts.isCurrent(context) : "not on the coordination context";
         if (closed) {

@@ -175,6 +175,15 @@ final class Seeds {
     }
 
     /**
+     * Whether this member has had time to find those that started before it.
+     *
+     * @param handshakes how many are unfinished. Each may be with a member that no seed leads to
+     */
+    boolean hasSearched(int handshakes, long nowNanos) {
+        return areOverdue(nowNanos) || (areDialled() && handshakes == 0);
+    }
+
+    /**
      * Whether each address was dialled, with or without success, and each member that responded is
      * connected. If two connections cross, each member can refuse one, and the two stay unconnected
      * until they dial again.

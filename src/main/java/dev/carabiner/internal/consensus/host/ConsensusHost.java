@@ -4,56 +4,43 @@ import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.consensus.Consensus;
 import dev.carabiner.internal.consensus.group.ConsensusStatus;
 import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
-import dev.carabiner.internal.consensus.seat.LogLimits;
 import dev.carabiner.internal.consensus.state.Counters;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.consensus.voters.Location;
-import dev.carabiner.internal.consensus.voters.PeerConnections;
-import dev.carabiner.internal.consensus.voters.VoterPlan;
-import dev.carabiner.internal.mesh.Mesh;
+import dev.carabiner.internal.mesh.MeshAccess;
 import dev.carabiner.internal.ports.Distances;
 import dev.carabiner.internal.ports.RaftStatus;
 import dev.carabiner.internal.ports.Register;
-import dev.carabiner.internal.vertx.ContextTimers;
-import dev.carabiner.internal.vertx.SystemTicker;
+import dev.carabiner.internal.ports.Ticker;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.SplittableRandom;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs this member's {@link Consensus} on the mesh, and is its failure detector. Confined to the
- * coordination context, except for the getters from {@link #view} on.
+ * Runs this member's {@link Consensus} on the mesh, and publishes what it knows of the cluster.
+ * Confined to the coordination context, except for the methods from {@link #view} on.
  */
-final class ConsensusHost implements PeerConnections {
+final class ConsensusHost {
     private static final Duration TICK_INTERVAL = Duration.ofMillis(100);
-    /** How long a disconnected member still counts as alive, unless it is known to have ended. */
-    private static final Duration RECONNECT_TIMEOUT = Duration.ofSeconds(1);
-
-    /** The notice with the zone of a member. */
-    private static final String ZONE = "zone";
 
     /** The notice "I do not maintain the ring", as from an application before its first lock. */
     private static final String IDLE = "idle";
 
-    private final Mesh mesh;
-    private final Incarnation self;
-    private final Location location;
-    private final int priority;
-    private final Optional<DataDirectory> directory;
-    private final List<Runnable> listeners;
+    private final MeshAccess mesh;
+    private final ConsensusEnvironment environment;
+    private final LocalMember member;
+    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private final Promise<Void> ready = Promise.promise();
 
     /** What other threads may read. */
@@ -64,13 +51,12 @@ final class ConsensusHost implements PeerConnections {
 
     private final MemberIds ids;
     private final RegisterBus bus;
-    private final EndedIncarnations ended;
-    private final Map<Incarnation, Long> seenNanos = new HashMap<>();
-    private final VoterPlan plan;
+    private final BootstrapPolicy bootstrap;
+    private final FailureDetector detector;
+    private final MeshPeers peers;
     private final Map<String, Register> registers = new HashMap<>();
-    private final ContextTimers timers;
     private final RaftStatusLog statusLog = new RaftStatusLog();
-    private final WrittenFormat written = new WrittenFormat(this::register, new SystemTicker());
+    private final WrittenFormat written;
     private Optional<String> diskFailure = Optional.empty();
     private @Nullable Consensus consensus;
     private ConsensusStatus status = ConsensusStatus.UNKNOWN;
@@ -92,54 +78,39 @@ final class ConsensusHost implements PeerConnections {
             Set<String> followers,
             Distances distances) {}
 
-    ConsensusHost(
-            Mesh mesh,
-            MemberRegisters.Self member,
-            boolean loopback,
-            CarabinerOptions options,
-            List<Runnable> listeners) {
-        CarabinerOptions.Cluster settings = options.cluster();
+    /** @param environment without storage, which comes from the member's directory */
+    ConsensusHost(MeshAccess mesh, ConsensusEnvironment environment, LocalMember member) {
+        Ticker ticker = environment.ticker();
         this.mesh = mesh;
-        this.timers = new ContextTimers(mesh.context());
-        this.directory = member.directory();
-        this.priority = options.priority();
-        this.self = new Incarnation(member.id(), mesh.address().toString());
-        this.location = new Location(member.name(), self.host(), options.zone().orElse(""));
-        this.listeners = listeners;
-        this.joinList = JoinList.of(settings, loopback);
-        this.plan = new VoterPlan(settings.voters(), settings.isStrict());
-        this.ids = new MemberIds(
-                mesh, self, directory.map(own -> own.voter(location.name())).orElseGet(self::toString));
+        this.member = member;
+        this.written = new WrittenFormat(this::register, ticker);
+        this.environment = environment.observedBy(written);
+        Incarnation self = new Incarnation(member.id(), mesh.address().toString());
+        this.ids = new MemberIds(mesh, ticker, self, member.voterAt(mesh.address()));
         this.bus = new RegisterBus(mesh, ids);
-        this.ended = new EndedIncarnations(mesh, this::refresh);
+        this.bootstrap = new BootstrapPolicy(mesh, ids, member);
+        this.detector = new FailureDetector(mesh, ticker, member.id(), this::refresh);
+        this.peers = new MeshPeers(mesh, member, ids, bootstrap, detector, written);
+        this.joinList = bootstrap.mayForm() ? JoinList.SUFFICIENT : JoinList.TOO_SHORT;
         this.view = new View(report(), Set.of(member.id()), false, false, Set.of(), Distances.NONE);
     }
 
-    Future<Void> start(CarabinerOptions.Cluster settings) {
-        if (!location.zone().isEmpty()) {
-            mesh.setNotice(ZONE, location.zone());
-        }
-        ConsensusEnvironment environment = new ConsensusEnvironment(
-                timers,
-                new SystemTicker(),
-                new SplittableRandom(),
-                LogLimits.DEFAULT,
-                written,
-                new ShardTokens(),
-                mesh::timeout);
-        return directory
-                .map(own ->
-                        own.start(mesh.context(), location.name(), environment).map(environment::with))
+    /** Starts the consensus. Fails if the journal cannot be written. */
+    Future<Void> start() {
+        peers.publishZone();
+        return member.directory()
+                .map(own -> own.start(member.name(), environment).map(environment::with))
                 .orElseGet(() -> Future.succeededFuture(environment))
                 .map(complete -> {
-                    begin(complete, settings);
+                    begin(complete);
                     return complete;
                 })
                 .mapEmpty();
     }
 
-    private void begin(ConsensusEnvironment environment, CarabinerOptions.Cluster settings) {
-        Consensus begun = new Consensus(ids.self(), bus, this, environment, plan, settings.vote());
+    private void begin(ConsensusEnvironment complete) {
+        CarabinerOptions.Cluster settings = member.options().cluster();
+        Consensus begun = new Consensus(ids.self(), bus, peers, complete, member.plan(), settings.vote());
         if (settings.form()) {
             begun.formAlone();
         }
@@ -152,7 +123,7 @@ final class ConsensusHost implements PeerConnections {
     private void tick() {
         if (!closed) {
             refresh();
-            var unused = timers.within(TICK_INTERVAL, this::tick);
+            var unused = environment.timers().within(TICK_INTERVAL, this::tick);
         }
     }
 
@@ -162,11 +133,11 @@ final class ConsensusHost implements PeerConnections {
         }
         ConsensusStatus now = consensus().status();
         ids.tick(now.generation().map(Generation::voters).orElse(List.of()));
-        written.tick(format(), now.leader().isPresent());
-        Optional<String> disk = directory.flatMap(DataDirectory::failure);
+        written.tick(mesh.format(), now.leader().isPresent());
+        Optional<String> disk = member.directory().flatMap(DirectoryAccess::failure);
         boolean newLeader = !now.leader().equals(status.leader());
-        JoinList listed = mayForm() ? judgeJoinList() : joinList;
-        Set<String> aliveNow = alive();
+        JoinList listed = bootstrap.joinList();
+        Set<String> aliveNow = detector.alive();
         View before = view;
         RaftStatus report = before.report();
         boolean otherMembers = !aliveNow.equals(before.alive());
@@ -237,35 +208,17 @@ final class ConsensusHost implements PeerConnections {
                         .isPresent();
     }
 
-    private JoinList judgeJoinList() {
-        return founderCount() == 0 || isFounder(ids.self()) ? JoinList.SUFFICIENT : JoinList.WITHOUT_THIS_MEMBER;
-    }
-
     private RaftStatus report() {
         RaftStatus plain = RaftReport.of(
                 status,
-                plan,
+                member.plan(),
                 joinList,
-                id -> locationOf(id)
+                id -> peers.locationOf(id)
                         .map(Location::name)
                         .or(() -> VoterIds.nameOf(id))
                         .orElse(id),
                 ids::incarnationOf);
         return diskFailure.map(why -> RaftReport.withFailedDisk(plain, why)).orElse(plain);
-    }
-
-    private Set<String> alive() {
-        long now = System.nanoTime();
-        mesh.connected().forEach(id -> mesh.addressOf(id)
-                .ifPresent(address -> seenNanos.put(new Incarnation(id, address), now)));
-        seenNanos.values().removeIf(seen -> now - seen >= RECONNECT_TIMEOUT.toNanos());
-        return Stream.concat(
-                        Stream.of(self.id()),
-                        seenNanos.entrySet().stream()
-                                .filter(incarnation ->
-                                        incarnation.getValue() == now || !ended.contains(incarnation.getKey(), false))
-                                .map(incarnation -> incarnation.getKey().id()))
-                .collect(Collectors.toUnmodifiableSet());
     }
 
     Consensus consensus() {
@@ -282,19 +235,19 @@ final class ConsensusHost implements PeerConnections {
 
     /** Retries if a member that has just started learns of a format with higher limits. */
     Future<Long> count(String counter, OptionalLong expected, long value) {
-        int before = writtenFormat();
+        int before = peers.writtenFormat();
         return consensus()
                 .count(counter, expected, value)
                 .recover(failure -> failure instanceof Counters.Full
                         ? written.read()
-                                .compose(known -> writtenFormat() > before
+                                .compose(known -> peers.writtenFormat() > before
                                         ? count(counter, expected, value)
                                         : Future.failedFuture(failure))
                         : Future.failedFuture(failure));
     }
 
     Future<String> beginAnew(String memberId) {
-        return Recovery.run(consensus(), timers, ids, memberId);
+        return Recovery.run(consensus(), environment.timers(), ids, memberId);
     }
 
     Future<Void> leave() {
@@ -305,114 +258,21 @@ final class ConsensusHost implements PeerConnections {
     Future<Void> close() {
         closed = true;
         Optional.ofNullable(consensus).ifPresent(Consensus::close);
-        return directory.map(DataDirectory::close).orElseGet(Future::succeededFuture);
-    }
-
-    @Override
-    public int format() {
-        return mesh.format();
-    }
-
-    @Override
-    public int priority() {
-        return priority;
-    }
-
-    @Override
-    public int writtenFormat() {
-        return Math.min(written.get(), format());
-    }
-
-    @Override
-    public Collection<String> connected() {
-        return ids.connected();
-    }
-
-    @Override
-    public boolean isSelfOrConnected(String id) {
-        return VoterIds.isDurable(id)
-                ? ids.incarnationOf(id).isPresent()
-                : locationOf(id).isPresent();
-    }
-
-    @Override
-    public void connect(String id) {
-        if (VoterIds.isDurable(id)) {
-            ids.connect(id);
-        } else {
-            // The check dials the member. If it is running, the connection stays open.
-            boolean unused = hasEnded(id);
-        }
-    }
-
-    @Override
-    public boolean hasFinishedDiscovery() {
-        // The consensus sees a peer only once its id has arrived, a round trip after the handshake.
-        // That peer may have a group already.
-        return mesh.hasSearched() && ids.knowsAllConnected() && (directory.isEmpty() || !isRefused());
-    }
-
-    /** Whether this member's start is about to fail. It must then store no group of its own. */
-    private boolean isRefused() {
-        return mesh.outdatedMember().isPresent()
-                || (mesh.connected().isEmpty()
-                        && (!mesh.discoveredMembers().isEmpty()
-                                || mesh.unknownPeer().isPresent()));
-    }
-
-    @Override
-    public boolean hasEnded(String id) {
-        // A firewall can refuse connections to a running member. That is harmless only if
-        // forming needs so many members that no group can form beside a working one.
-        return hasEnded(id, plan.strict() && founderCount() == 0);
-    }
-
-    @Override
-    public boolean isReplaced(String id) {
-        return hasEnded(id, true);
-    }
-
-    private boolean hasEnded(String id, boolean certainly) {
-        return !VoterIds.isDurable(id) && !id.equals(ids.self()) && ended.contains(Incarnation.of(id), certainly);
-    }
-
-    @Override
-    public Optional<Location> locationOf(String id) {
-        return id.equals(ids.self())
-                ? Optional.of(location)
-                : ids.incarnationOf(id).flatMap(incarnation -> mesh.helloOf(incarnation.id())
-                        .map(hello -> new Location(
-                                hello.name(),
-                                incarnation.host(),
-                                hello.notices().getOrDefault(ZONE, ""))));
-    }
-
-    @Override
-    public boolean isListed(String id) {
-        return ids.incarnationOf(id)
-                .filter(incarnation -> mesh.isListed(incarnation.id()))
-                .isPresent();
-    }
-
-    @Override
-    public int founderCount() {
-        List<Set<String>> found = mesh.membersAtSeeds();
-        boolean oneEach = found.stream().allMatch(at -> at.size() <= 1);
-        return oneEach && found.size() >= plan.seats() ? found.size() : 0;
-    }
-
-    @Override
-    public boolean mayForm() {
-        return joinList != JoinList.TOO_SHORT;
-    }
-
-    @Override
-    public boolean isFounder(String id) {
-        return ids.isAmong(id, mesh.membersAtSeeds());
+        return member.directory().map(DirectoryAccess::close).orElseGet(Future::succeededFuture);
     }
 
     View view() {
         return view;
+    }
+
+    /** See {@link MemberRegisters#onChange}. */
+    Runnable onChange(Runnable listener) {
+        listeners.add(listener);
+        return () -> listeners.remove(listener);
+    }
+
+    int listeners() {
+        return listeners.size();
     }
 
     Future<Void> ready() {

@@ -11,7 +11,6 @@ import dev.carabiner.internal.mesh.Hello;
 import dev.carabiner.internal.ports.JournalStats;
 import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.vertx.Buffers;
-import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -31,7 +30,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** The data directory of this member, from taking its file lock until the member stops. */
-public final class DataDirectory {
+public final class DataDirectory implements DirectoryAccess {
     private static final Logger LOG = System.getLogger(DataDirectory.class.getName());
 
     /** Several times the largest journal that a member writes, and small enough for an array. */
@@ -201,7 +200,8 @@ public final class DataDirectory {
         return hello.withNotice(MemberIds.DIRECTORY, id);
     }
 
-    String voter(String memberName) {
+    @Override
+    public String voter(String memberName) {
         return VoterIds.durable(id, memberName);
     }
 
@@ -209,11 +209,13 @@ public final class DataDirectory {
         return monitor.stats();
     }
 
-    /** Writes the first file of this process. Call this on the coordination context. */
-    Future<JournalStorage> start(Context context, String memberName, ConsensusEnvironment environment) {
+    @Override
+    public Future<JournalStorage> start(String memberName, ConsensusEnvironment environment) {
         JournalContent content = found;
         found = JournalContent.none(); // Otherwise the initial registers would stay in memory.
-        FileDisk files = new FileDisk(path, lock, task -> context.runOnContext(now -> task.run()));
+        FileDisk files = new FileDisk(path, lock, task -> {
+            Timers.Timer unused = environment.timers().after(Duration.ZERO, task);
+        });
         disk = Optional.of(files);
         JournalHead head = new JournalHead(
                 id,
@@ -252,8 +254,8 @@ public final class DataDirectory {
         });
     }
 
-    /** Returns why the journal cannot be written now. */
-    Optional<String> failure() {
+    @Override
+    public Optional<String> failure() {
         return monitor.failure();
     }
 
@@ -288,12 +290,9 @@ public final class DataDirectory {
         }
     }
 
-    /**
-     * Writes the pending records, and releases the file lock. Ends within seconds; if the disk
-     * hangs, the lock stays until it responds. Call this on the coordination context, after
-     * {@link #start}.
-     */
-    Future<Void> close() {
+    /** Ends within seconds. If the disk hangs, the file lock stays until it responds. */
+    @Override
+    public Future<Void> close() {
         FileDisk files = disk.orElseThrow();
         closed = true;
         return storage.map(open -> verify(open).compose(there -> open.close()))

@@ -2,7 +2,8 @@ package dev.carabiner.internal.consensus.host;
 
 import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.mesh.Endpoint;
-import dev.carabiner.internal.mesh.Mesh;
+import dev.carabiner.internal.mesh.MeshAccess;
+import dev.carabiner.internal.ports.Ticker;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -32,7 +33,8 @@ final class MemberIds {
 
     private static final Duration DIAL_INTERVAL = Duration.ofMillis(500);
 
-    private final Mesh mesh;
+    private final MeshAccess mesh;
+    private final Ticker ticker;
     private final Incarnation own;
     private final String self;
 
@@ -46,8 +48,9 @@ final class MemberIds {
     private String published = "";
 
     /** @param self the id of this member in the consensus */
-    MemberIds(Mesh mesh, Incarnation own, String self) {
+    MemberIds(MeshAccess mesh, Ticker ticker, Incarnation own, String self) {
         this.mesh = mesh;
+        this.ticker = ticker;
         this.own = own;
         this.self = self;
     }
@@ -122,7 +125,7 @@ final class MemberIds {
             mesh.setNotice(ADDRESSES, published);
         }
         lastSeen.keySet().retainAll(voters);
-        long now = System.nanoTime();
+        long now = ticker.nanoTime();
         dialledNanos.values().removeIf(at -> now - at >= DIAL_INTERVAL.toNanos());
     }
 
@@ -142,7 +145,7 @@ final class MemberIds {
     }
 
     private void dial(String id, Endpoint address) {
-        dialledNanos.put(id, System.nanoTime());
+        dialledNanos.put(id, ticker.nanoTime());
         var unused = mesh.incarnationAt(address); // If the member is there, the connection stays.
     }
 }

@@ -2,6 +2,9 @@ package dev.carabiner.internal.consensus.host;
 
 import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.consensus.Consensus;
+import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
+import dev.carabiner.internal.consensus.seat.ConsensusListener;
+import dev.carabiner.internal.consensus.seat.LogLimits;
 import dev.carabiner.internal.mesh.Mesh;
 import dev.carabiner.internal.ports.Distances;
 import dev.carabiner.internal.ports.JournalStats;
@@ -9,15 +12,15 @@ import dev.carabiner.internal.ports.LiveMembers;
 import dev.carabiner.internal.ports.RaftStatus;
 import dev.carabiner.internal.ports.Register;
 import dev.carabiner.internal.vertx.CallerPromise;
+import dev.carabiner.internal.vertx.ContextTimers;
 import dev.carabiner.internal.vertx.Contexts;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,18 +32,25 @@ public final class MemberRegisters implements LiveMembers {
     private final Vertx vertx;
     private final Mesh mesh;
     private final Optional<DataDirectory> directory;
-    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private final ConsensusHost host;
 
     /** The identity of this member. The id changes with each incarnation; the name does not. */
     public record Self(String id, String name, Optional<DataDirectory> directory) {}
 
     private MemberRegisters(Vertx vertx, Mesh mesh, Self member, boolean loopback, CarabinerOptions options) {
-
         this.vertx = vertx;
         this.mesh = mesh;
         this.directory = member.directory();
-        this.host = new ConsensusHost(mesh, member, loopback, options, listeners);
+        ConsensusEnvironment environment = new ConsensusEnvironment(
+                new ContextTimers(mesh.context()),
+                mesh.ticker(),
+                new SplittableRandom(),
+                LogLimits.DEFAULT,
+                ConsensusListener.NONE,
+                new ShardTokens(),
+                mesh::timeout);
+        this.host = new ConsensusHost(
+                mesh, environment, new LocalMember(member.id(), member.name(), directory, loopback, options));
     }
 
     /**
@@ -54,7 +64,7 @@ public final class MemberRegisters implements LiveMembers {
         return registers
                 .call(() -> registers
                         .host
-                        .start(options.cluster())
+                        .start()
                         .recover(failure -> registers.host.close().transform(closed -> Future.failedFuture(failure))))
                 .map(registers);
     }
@@ -181,13 +191,12 @@ public final class MemberRegisters implements LiveMembers {
      * changed. A member without a listener counts as one that does not maintain the ring.
      */
     public Runnable onChange(Runnable listener) {
-        listeners.add(listener);
-        return () -> listeners.remove(listener);
+        return host.onChange(listener);
     }
 
     /** Returns how many listeners there are. */
     public int listeners() {
-        return listeners.size();
+        return host.listeners();
     }
 
     /** Makes this member give up its seat when it leaves, even if it has a data directory. */

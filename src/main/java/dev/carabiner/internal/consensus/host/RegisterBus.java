@@ -1,6 +1,6 @@
 package dev.carabiner.internal.consensus.host;
 
-import dev.carabiner.internal.mesh.Mesh;
+import dev.carabiner.internal.mesh.MeshAccess;
 import dev.carabiner.internal.mesh.Traffic;
 import dev.carabiner.internal.ports.MemberBus;
 import io.vertx.core.buffer.Buffer;
@@ -20,14 +20,14 @@ final class RegisterBus implements MemberBus {
     /** A packet above this size carries registers, and must not delay Raft messages. */
     private static final int BULK_BYTES = 256 << 10;
 
-    private final Mesh mesh;
+    private final MeshAccess mesh;
     private final MemberIds ids;
     /** The consensus ids of the connected members, by their ids in the mesh. */
     private final Map<String, String> consensusIds = new HashMap<>();
 
     private final List<Consumer<String>> closeListeners = new ArrayList<>();
 
-    RegisterBus(Mesh mesh, MemberIds ids) {
+    RegisterBus(MeshAccess mesh, MemberIds ids) {
         this.mesh = mesh;
         this.ids = ids;
         mesh.onClosed(id -> {

@@ -12,6 +12,10 @@
  * {@code carabiner.registers}, but not write them. {@link DataDirectory} locks and reads the
  * directory of a durable member, and provides its disk.
  *
+ * <p>{@link ConsensusHost} gets its mesh, its directory and its clocks through ports, so simulations
+ * run it unchanged. {@link BootstrapPolicy} decides who may form a group, and {@link FailureDetector}
+ * who is alive or has ended. {@link MeshPeers} passes both on to the consensus.
+ *
  * <p>Invariants:
  *
  * <ul>

@@ -4,7 +4,7 @@ import dev.carabiner.internal.base.binary.Format;
 import java.util.Collection;
 import java.util.Optional;
 
-/** What a member knows of the others from its mesh connections. Simulations replace it. */
+/** What a member knows of the others from its mesh connections. */
 public interface PeerConnections {
     /** Returns the newest {@link Format} that this member and all connected ones know. */
     int format();
