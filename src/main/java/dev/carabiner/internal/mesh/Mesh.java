@@ -278,8 +278,8 @@ public final class Mesh implements MeshAccess {
         seeds.learn(endpoints, ticker.nanoTime());
     }
 
-    /** Whether there is a connection to the member with this id. */
-    boolean isConnected(String memberId) {
+    @Override
+    public boolean isConnected(String memberId) {
         return connections.to(memberId).isPresent();
     }
 

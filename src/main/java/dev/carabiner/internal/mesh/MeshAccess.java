@@ -27,6 +27,9 @@ public interface MeshAccess {
     /** Returns the ids of the members that are connected. */
     Set<String> connected();
 
+    /** Whether there is a connection to the member with this id. */
+    boolean isConnected(String memberId);
+
     /** Returns the latest hello of a connected member; empty if none came since the handshake. */
     Optional<Hello> helloOf(String memberId);
 

@@ -6,9 +6,10 @@ import dev.carabiner.internal.mesh.MeshAccess;
 import dev.carabiner.internal.ports.Ticker;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Detects which incarnations are alive, from their connections, and which have ended, by dialling
@@ -22,14 +23,14 @@ final class FailureDetector {
     /** The interval between dials of an address whose refusal counts as an end. */
     private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(5);
 
-    private static final int DIALS_LIMIT = 1_000;
+    private static final int PROBE_LIMIT = 1_000;
 
     private final MeshAccess mesh;
     private final Ticker ticker;
     private final String ownId;
     private final Runnable onEnded;
     private final Map<Incarnation, Long> seenNanos = new HashMap<>();
-    private final Map<Incarnation, Dial> dials = new HashMap<>();
+    private final Map<Incarnation, Probe> probes = new HashMap<>();
 
     /** What a dial has shown of the end of an incarnation, the weakest first. */
     enum Evidence {
@@ -44,7 +45,28 @@ final class FailureDetector {
         }
     }
 
-    private record Dial(Evidence evidence, long dialledNanos) {}
+    /** The dials of one incarnation since it was last connected. */
+    private static final class Probe {
+        private Evidence evidence = Evidence.NONE;
+        private long dialledNanos;
+        private long dials;
+        /** The number of the dial that gave the evidence. */
+        private long evidenceDial;
+
+        /**
+         * Takes the outcome of a dial, and returns whether it changes the evidence. A silent dial
+         * ends after later ones, so it must not undo what those have shown.
+         */
+        boolean record(long dial, Evidence found) {
+            if (evidence == Evidence.REPLACED || (dial < evidenceDial && found != Evidence.REPLACED)) {
+                return false;
+            }
+            Evidence before = evidence;
+            evidence = found;
+            evidenceDial = dial;
+            return found != before;
+        }
+    }
 
     /** @param onEnded runs each time a dial shows that an incarnation has ended */
     FailureDetector(MeshAccess mesh, Ticker ticker, String ownId, Runnable onEnded) {
@@ -57,28 +79,20 @@ final class FailureDetector {
     /** Returns the ids of this member, of the connected ones, and of those that may be reconnecting. */
     Set<String> alive() {
         long now = ticker.nanoTime();
-        Set<String> alive = new HashSet<>();
-        alive.add(ownId);
-        for (String id : mesh.connected()) {
-            mesh.addressOf(id).ifPresent(address -> {
-                seenNanos.put(new Incarnation(id, address), now);
-                alive.add(id);
-            });
-        }
+        mesh.connected().forEach(id -> mesh.addressOf(id)
+                .ifPresent(address -> seenNanos.put(new Incarnation(id, address), now)));
         seenNanos.values().removeIf(seen -> now - seen >= RECONNECT_TIMEOUT.toNanos());
-        for (Incarnation seen : seenNanos.keySet()) {
-            if (!alive.contains(seen.id()) && !hasEnded(seen, Evidence.REFUSED)) {
-                alive.add(seen.id());
-            }
-        }
-        return Set.copyOf(alive);
+        Stream<String> others = seenNanos.keySet().stream()
+                .filter(seen -> !hasEnded(seen, Evidence.REFUSED))
+                .map(Incarnation::id);
+        return Stream.concat(Stream.of(ownId), others).collect(Collectors.toUnmodifiableSet());
     }
 
     /** Whether there is so much evidence of an end. Dials in the background, so the first call returns false. */
     boolean hasEnded(Incarnation incarnation, Evidence needed) {
         dialIfDue(incarnation, needed);
-        Dial last = dials.get(incarnation);
-        return last != null && last.evidence().isAtLeast(needed);
+        Probe probe = probes.get(incarnation);
+        return probe != null && probe.evidence.isAtLeast(needed);
     }
 
     /**
@@ -87,29 +101,30 @@ final class FailureDetector {
      * @param needed with so much evidence of its end, it is dialled less often
      */
     void dialIfDue(Incarnation incarnation, Evidence needed) {
-        if (mesh.connected().contains(incarnation.id())) {
-            dials.remove(incarnation);
+        if (mesh.isConnected(incarnation.id())) {
+            probes.remove(incarnation);
             return;
         }
+        if (probes.size() > PROBE_LIMIT) {
+            probes.clear();
+        }
         long now = ticker.nanoTime();
-        Dial last = dials.getOrDefault(incarnation, new Dial(Evidence.NONE, now - DIAL_INTERVAL.toNanos()));
-        Duration interval = last.evidence().isAtLeast(needed) ? RECHECK_INTERVAL : DIAL_INTERVAL;
-        if (last.evidence() != Evidence.REPLACED && now - last.dialledNanos() >= interval.toNanos()) {
-            if (dials.size() >= DIALS_LIMIT) {
-                dials.clear();
-            }
-            dials.put(incarnation, new Dial(last.evidence(), now));
-            incarnation.endpoint().ifPresent(address -> dial(incarnation, address, now));
+        Probe probe = probes.computeIfAbsent(incarnation, first -> new Probe());
+        Duration interval = probe.evidence.isAtLeast(needed) ? RECHECK_INTERVAL : DIAL_INTERVAL;
+        if (probe.evidence != Evidence.REPLACED
+                && (probe.dials == 0 || now - probe.dialledNanos >= interval.toNanos())) {
+            probe.dialledNanos = now;
+            incarnation.endpoint().ifPresent(address -> dial(incarnation, address, probe));
         }
     }
 
-    private void dial(Incarnation incarnation, Endpoint address, long nowNanos) {
+    private void dial(Incarnation incarnation, Endpoint address, Probe probe) {
+        long number = ++probe.dials;
         mesh.incarnationAt(address).onComplete(outcome -> {
             Evidence evidence = outcome.succeeded()
                     ? outcome.result().equals(incarnation.id()) ? Evidence.NONE : Evidence.REPLACED
                     : Mesh.isRefused(outcome.cause()) ? Evidence.REFUSED : Evidence.NONE;
-            Dial before = dials.put(incarnation, new Dial(evidence, nowNanos));
-            if (evidence != Evidence.NONE && (before == null || before.evidence() != evidence)) {
+            if (probe.record(number, evidence) && evidence != Evidence.NONE) {
                 onEnded.run();
             }
         });
