@@ -7,6 +7,8 @@ import java.util.Map;
 
 /** One TCP connection between two members, with the frames on their way in both directions. */
 final class SimConnection {
+    final String dialler;
+
     // Owned by the simulation, which has one thread.
     private final Map<String, Stream> streams = new HashMap<>();
     private boolean ended;
@@ -54,6 +56,10 @@ final class SimConnection {
                 frames.forEach(Runnable::run);
             }
         }
+    }
+
+    SimConnection(String dialler) {
+        this.dialler = dialler;
     }
 
     Stream from(String member) {

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Connects members with each other. Frames arrive in order, for as long as their connection lasts.
  * When it ends, the last frames are lost, and each of the two members notices at its own time. A
- * new connection is made when there is something to send. It replaces an old one whose end the
- * other member has not noticed; that one then delivers nothing more.
+ * new connection is made after a handshake, or when there is something to send. It replaces an old
+ * one whose end the other member has not noticed; that one then delivers nothing more.
  */
 public final class SimMesh {
     /** A member gives up a connection on which it has heard nothing for a time between these. */
@@ -30,8 +30,10 @@ public final class SimMesh {
     private final SimScheduler scheduler;
     private final SimNetwork network;
     private final Map<String, Consumer<String>> listeners = new HashMap<>();
+    private final Map<String, Consumer<String>> openListeners = new HashMap<>();
     private final Map<String, Map<String, End>> ends = new LinkedHashMap<>();
     private double closing;
+    private double lateHellos;
     private double silentDeaths = 0.2;
     private int queue = 1_000;
 
@@ -77,6 +79,63 @@ public final class SimMesh {
      */
     public void onClosed(String id, Consumer<String> listener) {
         listeners.merge(id, listener, Consumer::andThen);
+    }
+
+    /** Calls {@code listener} on the member's context for each new connection, before any frame is sent on it. */
+    public void onOpened(String id, Consumer<String> listener) {
+        openListeners.put(id, listener);
+    }
+
+    /** Delays the first frame after this part of all handshakes, for less than it takes to detect a silence. */
+    public void lateHellos(double probability) {
+        lateHellos = probability;
+    }
+
+    /** Whether a member has a connection to another, as far as it knows. */
+    public boolean isConnected(String id, String peer) {
+        return end(id, peer).current != null;
+    }
+
+    /**
+     * Ends a handshake. The connection opens at the dialler now, unless it has one, and at the other
+     * member when the last frame of the handshake arrives. {@code arrival} runs there then.
+     */
+    public void open(String from, String to, Runnable arrival) {
+        End dialler = end(from, to);
+        End listener = opposite(dialler);
+        Duration delay = delay(dialler);
+        if (dialler.current != null) {
+            later(listener, delay, arrival);
+            return;
+        }
+        SimConnection connection = new SimConnection(from);
+        long openNanos = scheduler.nowNanos() + nanos(delay);
+        connection.from(from).lastArrivalNanos = openNanos + helloDelayNanos();
+        connection.from(to).lastArrivalNanos = openNanos + helloDelayNanos();
+        later(listener, delay, () -> {
+            arrival.run();
+            // Of two connections that cross, both members keep that of the first by name.
+            boolean crossed = listener.current != null && listener.current.dialler.equals(to) && to.compareTo(from) < 0;
+            if (crossed || connection.hasEnded() || !isOpen(listener)) {
+                breakUp(connection, listener);
+            } else {
+                use(listener, connection);
+            }
+        });
+        use(dialler, connection);
+    }
+
+    private long helloDelayNanos() {
+        return scheduler.chance(lateHellos) ? nanos(scheduler.between(Duration.ZERO, LEAST_DETECTION)) : 0;
+    }
+
+    /** Has a member close its connection to another. Call this on its context. */
+    public void close(String id, String peer) {
+        End end = end(id, peer);
+        if (end.current != null) {
+            breakUp(end.current, end);
+            notice(end);
+        }
     }
 
     /** Lets each death close its sockets, as {@code kill -9} does. */
@@ -125,7 +184,7 @@ public final class SimMesh {
 
     private void connect(End end) {
         if (end.attempt == null) {
-            SimConnection attempt = new SimConnection();
+            SimConnection attempt = new SimConnection(end.self);
             end.attempt = attempt;
             Duration pause = scheduler.between(end.pause.dividedBy(2), end.pause);
             later(end, pause, () -> dial(end, attempt));
@@ -188,6 +247,14 @@ public final class SimMesh {
         end.pause = Duration.ZERO;
         if (replaces) {
             tell(end);
+        }
+        Consumer<String> listener = openListeners.get(end.self);
+        if (listener != null) {
+            // The other member may have failed during the handshake.
+            SimContext peer = context(end.peer);
+            giveUpIf(() -> peer.isKilled() || peer.pausedFor().compareTo(LEAST_DETECTION) >= 0, end);
+            followPath(end);
+            listener.accept(end.peer);
         }
         List<Runnable> waiting = new ArrayList<>(end.waiting);
         end.waiting.clear();
@@ -253,21 +320,23 @@ public final class SimMesh {
 
     /** Blocks and opens connections after paths between members have changed. */
     void pathsChanged() {
-        for (End end : all()) {
-            SimConnection current = end.current;
-            if (current == null) {
-                continue;
-            }
-            SimConnection.Stream incoming = current.from(end.peer);
-            boolean passes = network.passes(end.peer, end.self);
-            if (!passes && !incoming.isBlocked()) {
-                incoming.block(scheduler.nowNanos());
-                giveUpIf(current::isBlocked, end);
-                giveUpIf(current::isBlocked, opposite(end));
-            } else if (passes && incoming.isBlocked()) {
-                incoming.unblock();
-                later(end, delay(end), incoming::release);
-            }
+        all().forEach(this::followPath);
+    }
+
+    private void followPath(End end) {
+        SimConnection current = end.current;
+        if (current == null) {
+            return;
+        }
+        SimConnection.Stream incoming = current.from(end.peer);
+        boolean passes = network.passes(end.peer, end.self);
+        if (!passes && !incoming.isBlocked()) {
+            incoming.block(scheduler.nowNanos());
+            giveUpIf(current::isBlocked, end);
+            giveUpIf(current::isBlocked, opposite(end));
+        } else if (passes && incoming.isBlocked()) {
+            incoming.unblock();
+            later(end, delay(end), incoming::release);
         }
     }
 
@@ -297,15 +366,14 @@ public final class SimMesh {
     private void giveUpIf(BooleanSupplier silence, End end) {
         SimConnection current = end.current;
         later(end, detection(), () -> {
-            if (current != null && end.current == current && silence.getAsBoolean()) {
-                breakUp(current, end);
-                notice(end);
+            if (end.current == current && silence.getAsBoolean()) {
+                close(end.self, end.peer);
             }
         });
     }
 
     private boolean isOpen(End end) {
-        return network.passes(end.self, end.peer) && network.passes(end.peer, end.self);
+        return network.passesBothWays(end.self, end.peer);
     }
 
     private Duration delay(End end) {

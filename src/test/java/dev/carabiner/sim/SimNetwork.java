@@ -117,7 +117,8 @@ public final class SimNetwork {
         return scheduler.between(weather.least(), weather.most());
     }
 
-    Duration delay(String from, String to) {
+    /** Draws the time that one message takes. */
+    public Duration delay(String from, String to) {
         return distances.isEmpty()
                 ? delay()
                 : delay().plus(distances.getOrDefault(new Link(SimGroup.host(from), SimGroup.host(to)), Duration.ZERO));
@@ -144,6 +145,10 @@ public final class SimNetwork {
                 arrival.run();
             }
         });
+    }
+
+    public boolean passesBothWays(String one, String other) {
+        return passes(one, other) && passes(other, one);
     }
 
     boolean passes(String from, String to) {

@@ -2,7 +2,6 @@ package dev.carabiner.internal.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.consensus.journal.JournalFile;
 import dev.carabiner.internal.consensus.voters.VoterPlan;
 import java.util.List;
@@ -18,7 +17,7 @@ final class AbsentVoterTest {
 
     /** Returns three members, of which one has crashed, one has stopped, and the first is left. */
     private static ScriptedHosts shrunk(VoterPlan plan) {
-        ScriptedHosts cluster = new ScriptedHosts(3, plan, Format.NEWEST);
+        ScriptedHosts cluster = new ScriptedHosts(3, plan);
         cluster.kill(2);
         cluster.runFor(2);
         cluster.stop(1);
@@ -28,7 +27,7 @@ final class AbsentVoterTest {
 
     /** Returns five members, of which only the first is left, and the last has crashed. */
     private static ScriptedHosts shrunkFromFive() {
-        ScriptedHosts cluster = new ScriptedHosts(5, FIVE, Format.NEWEST);
+        ScriptedHosts cluster = new ScriptedHosts(5, FIVE);
         cluster.kill(4);
         cluster.runFor(2);
         List.of(3, 2, 1).forEach(cluster::stop);
@@ -106,7 +105,7 @@ final class AbsentVoterTest {
 
     @Test
     void voter_whoseDrainParksTheGroup_getsNoSeat() {
-        ScriptedHosts cluster = new ScriptedHosts(3, THREE, Format.NEWEST);
+        ScriptedHosts cluster = new ScriptedHosts(3, THREE);
         cluster.kill(2);
         cluster.drain(1);
         cluster.start(2);
@@ -116,7 +115,7 @@ final class AbsentVoterTest {
 
     @Test
     void voter_whoseDirectoryIsLost_getsNoSeat() {
-        ScriptedHosts cluster = new ScriptedHosts(3, THREE, Format.NEWEST);
+        ScriptedHosts cluster = new ScriptedHosts(3, THREE);
         cluster.kill(2);
         cluster.drain(1);
         cluster.at(2).get(0).disk.put(JournalFile.NAME, Optional.empty());

@@ -180,7 +180,7 @@ final class GroupHistory implements ConsensusListener {
         scheduler.note(member + " leaves " + generation);
         Part part = part(member);
         boolean open = part.applied.compareTo(new Version(generation.number(), Generation.OPENING_INDEX)) >= 0;
-        boolean keeps = hosts.life(member).consensus.hasSeat() && (open || !generation.isFirst());
+        boolean keeps = hosts.life(member).consensus().hasSeat() && (open || !generation.isFirst());
         boolean freely = part.mustLeaveNanos != scheduler.nowNanos();
         if (keeps && freely) {
             boolean outlived = isOutlived(generation.group());
@@ -207,7 +207,7 @@ final class GroupHistory implements ConsensusListener {
     @Override
     public void onApplied(String id, Version at, Operation operation, OperationResult answer) {
         Member member = hosts.life(id);
-        Generation generation = member.consensus.generation().orElseThrow();
+        Generation generation = member.consensus().generation().orElseThrow();
         Group group = group(generation.group());
         Part part = part(id);
         boolean first = at.compareTo(group.lastCommit) > 0;
@@ -233,6 +233,7 @@ final class GroupHistory implements ConsensusListener {
         }
         part.applied = at;
         if (operation instanceof Operation.Write write
+                && write.register().equals(REGISTER)
                 && answer instanceof OperationResult.Applied done
                 && done.version().equals(at)) {
             part.count = write.next().getLong(0);
@@ -264,7 +265,7 @@ final class GroupHistory implements ConsensusListener {
 
     private boolean hasQuorum(Generation generation) {
         long seated = hosts.living().stream()
-                .map(member -> member.consensus)
+                .map(member -> member.consensus())
                 .filter(one -> one.hasSeat() && one.generation().equals(Optional.of(generation)))
                 .count();
         return seated >= generation.majority();

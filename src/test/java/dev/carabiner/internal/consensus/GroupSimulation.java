@@ -1,6 +1,7 @@
 package dev.carabiner.internal.consensus;
 
 import dev.carabiner.internal.consensus.GroupHosts.Member;
+import dev.carabiner.internal.consensus.host.SimHost;
 import dev.carabiner.internal.consensus.seat.LogLimits;
 import dev.carabiner.internal.consensus.seat.Seat;
 import dev.carabiner.internal.consensus.state.Operation;
@@ -78,6 +79,12 @@ final class GroupSimulation {
     record Setup(int hosts, int listed, VoterPlan plan) {
         int founders() {
             return listed >= plan.seats() ? listed : 0;
+        }
+
+        /** A list that is too short lets members form a group only on loopback. */
+        SimHost.Settings settings() {
+            SimHost.Settings settings = SimHost.Settings.of(listed, plan);
+            return plan.strict() && founders() == 0 ? settings.with("cluster.host", "127.0.0.1") : settings;
         }
 
         /** Whether two groups must never be able to serve at the same time. */
@@ -159,8 +166,8 @@ final class GroupSimulation {
             case 9 -> leader().ifPresent(this::loseAWriteOf);
             case 10 -> one.ifPresent(this::leave);
             case 11 ->
-                one.ifPresent(
-                        from -> any(all).filter(to -> to != from).ifPresent(to -> network.cutOneWay(from.id, to.id)));
+                one.ifPresent(from -> any(all).filter(to -> to != from)
+                        .ifPresent(to -> network.cutOneWay(from.process(), to.process())));
             case 12 ->
                 one.ifPresent(member -> member.timeout =
                         scheduler.between(Seat.ELECTION_TIMEOUT, Seat.ELECTION_TIMEOUT.multipliedBy(3)));
@@ -175,13 +182,13 @@ final class GroupSimulation {
 
     private List<Member> voters() {
         return hosts.living().stream()
-                .filter(member -> member.consensus.hasSeat())
+                .filter(member -> member.consensus().hasSeat())
                 .toList();
     }
 
     private Optional<Member> leader() {
         return any(voters().stream()
-                .filter(member -> member.consensus.isLeader() && !member.context.isPaused())
+                .filter(member -> member.consensus().isLeader() && !member.context.isPaused())
                 .toList());
     }
 
@@ -213,7 +220,7 @@ final class GroupSimulation {
         scheduler.note(member.id + " shuts down");
         member.leaving = true;
         member.context.run(() ->
-                member.consensus.leave().onSuccess(left -> scheduler.world().run(() -> restart(member))));
+                member.consensus().leave().onSuccess(left -> scheduler.world().run(() -> restart(member))));
         scheduler.world().runAfter(Duration.ofSeconds(8), () -> restart(member));
     }
 
@@ -231,7 +238,7 @@ final class GroupSimulation {
     private void loseAWriteOf(Member leader) {
         List<Member> followers = followersOf(leader);
         any(followers).ifPresent(behind -> {
-            network.cutOneWay(leader.id, behind.id);
+            network.cutOneWay(leader.process(), behind.process());
             scheduler.runFor(scheduler.between(Duration.ZERO, Duration.ofSeconds(1)));
             followers.forEach(member -> member.failing = member != behind);
             scheduler.runFor(scheduler.between(Duration.ZERO, Duration.ofSeconds(1)));
@@ -243,10 +250,10 @@ final class GroupSimulation {
     private void leaveAFollowerBehind(Member leader) {
         any(followersOf(leader)).ifPresent(behind -> {
             history.reach("followers far behind");
-            network.cutOneWay(leader.id, behind.id);
+            network.cutOneWay(leader.process(), behind.process());
             for (int turn = 0; turn < 10; turn++) {
                 leader.context.run(() -> IntStream.range(0, LAG / 10).forEach(read -> {
-                    var unused = leader.consensus.call(new Operation.Read("other"));
+                    var unused = leader.consensus().call(new Operation.Read("other"));
                 }));
                 scheduler.runFor(FAR.most().multipliedBy(3));
             }
@@ -261,7 +268,7 @@ final class GroupSimulation {
     private void beginAnewIfSound(Member through) {
         survivorAt(through).map(hosts::life).ifPresent(survivor -> {
             boolean sound = !through.context.isPaused()
-                    && survivor.consensus.generation().filter(history::isLast).isPresent()
+                    && survivor.consensus().generation().filter(history::isLast).isPresent()
                     && voters().stream().allMatch(voter -> voter.group().equals(survivor.group()));
             if (sound) {
                 Optional<String> unused = beginAnew(through, survivor.id);
@@ -270,7 +277,7 @@ final class GroupSimulation {
     }
 
     private static Optional<String> survivorAt(Member member) {
-        return member.consensus.status().survivors().stream().findFirst();
+        return member.consensus().status().survivors().stream().findFirst();
     }
 
     /** Returns why the member refuses; empty if it does not. */
@@ -280,7 +287,7 @@ final class GroupSimulation {
         if (survivorAt(through).isPresent()) {
             history.operatorChooses(survivor);
         }
-        through.context.enter(() -> refusal.add(through.consensus.beginAnew(survivor)));
+        through.context.enter(() -> refusal.add(through.consensus().beginAnew(survivor)));
         return refusal.get(0);
     }
 
@@ -307,7 +314,7 @@ final class GroupSimulation {
                     .ifPresent(refusal -> history.violate("Stuck", "--begin-anew is refused: " + refusal));
             long anewNanos = scheduler.nowNanos();
             // The request may be lost with a connection, so the member repeats it.
-            for (int again = 0; again < 20 && through.consensus.leader().isEmpty(); again++) {
+            for (int again = 0; again < 20 && through.consensus().leader().isEmpty(); again++) {
                 scheduler.runFor(Duration.ofMillis(100));
                 Optional<String> unused = beginAnew(through, survivor);
             }

@@ -1,28 +1,21 @@
 package dev.carabiner.internal.consensus;
 
-import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.consensus.GroupSimulation.Setup;
-import dev.carabiner.internal.consensus.journal.JournalFile;
+import dev.carabiner.internal.consensus.host.SimDataDirectory;
+import dev.carabiner.internal.consensus.host.SimHost;
 import dev.carabiner.internal.consensus.journal.JournalListener;
 import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
 import dev.carabiner.internal.consensus.seat.LogLimits;
-import dev.carabiner.internal.consensus.seat.Seat;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.storage.JournalContent;
-import dev.carabiner.internal.consensus.storage.JournalHead;
-import dev.carabiner.internal.consensus.storage.JournalStorage;
-import dev.carabiner.internal.consensus.voters.Location;
-import dev.carabiner.internal.consensus.voters.OpenContacts;
-import dev.carabiner.internal.ports.MemberBus;
+import dev.carabiner.internal.mesh.SimAddresses;
 import dev.carabiner.sim.SimContext;
 import dev.carabiner.sim.SimDisk;
 import dev.carabiner.sim.SimEngine;
 import dev.carabiner.sim.SimNetwork;
 import dev.carabiner.sim.SimScheduler;
-import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,17 +23,17 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
-import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Hosts with disks, on each of which one process at a time runs the consensus and counts. */
 final class PowerHosts {
-    private static final Duration DETECTION_TIMEOUT = Duration.ofMillis(1_500);
     private static final Duration RESTART_DELAY = Duration.ofMillis(500);
 
     private final SimScheduler scheduler;
     private final SimNetwork network;
     private final SimEngine engine;
+    private final SimAddresses addresses;
     private final LogLimits logLimits;
     private final PowerHistory history;
     private final List<Host> hosts;
@@ -59,9 +52,6 @@ final class PowerHosts {
     /** What processes are started with from now on. */
     Setup setup;
 
-    /** The format that the cluster writes. */
-    int format = Format.NEWEST;
-
     private Optional<TokenTakers> takers = Optional.empty();
 
     /** A machine. It outlasts its processes. */
@@ -77,7 +67,7 @@ final class PowerHosts {
         }
 
         JournalContent journal() {
-            return disk.read(JournalFile.NAME).map(JournalContent::read).orElseGet(JournalContent::none);
+            return SimDataDirectory.read(disk);
         }
 
         /** Returns its process, once that has opened its journal. */
@@ -91,9 +81,11 @@ final class PowerHosts {
         this.scheduler = scheduler;
         this.network = network;
         this.engine = new SimEngine(scheduler, network);
+        this.addresses = new SimAddresses(scheduler, network);
         this.logLimits = logLimits;
         this.history = new PowerHistory(scheduler, this);
         this.hosts = IntStream.range(0, setup.hosts()).mapToObj(Host::new).toList();
+        addresses.cutsReject(scheduler.chance(0.25));
     }
 
     PowerHistory history() {
@@ -141,6 +133,9 @@ final class PowerHosts {
         host.process.ifPresent(process -> {
             scheduler.note("kill " + process.voter);
             engine.kill(process.id);
+            if (process.moves) {
+                addresses.move(SimHost.name(host.number));
+            }
         });
         host.process = Optional.empty();
     }
@@ -175,20 +170,18 @@ final class PowerHosts {
     }
 
     private void cutLinks() {
-        List<Incarnation> all =
-                hosts.stream().flatMap(host -> host.process.stream()).toList();
-        all.forEach(from -> all.stream()
-                .filter(to -> from.host.cutOff != to.host.cutOff)
-                .forEach(to -> network.cutOneWay(from.id, to.id)));
+        network.cutOff(byId.values().stream()
+                .filter(process -> process.host.cutOff)
+                .map(process -> process.id)
+                .collect(Collectors.toSet()));
     }
 
     /** One start of a member. */
-    final class Incarnation implements MemberBus, OpenContacts {
+    final class Incarnation implements JournalListener {
         final Host host;
         final String id = "p" + byId.size();
         final String voter;
         final SimContext context = scheduler.context(id);
-        final long startedNanos = scheduler.nowNanos();
 
         /** Whether it fails to apply its next entry. */
         boolean failing;
@@ -196,7 +189,7 @@ final class PowerHosts {
         boolean leaving;
         boolean drained;
 
-        /** Whether its address goes silent at its end, because the next process gets another one. */
+        /** Whether the next process gets another address. */
         boolean moves;
 
         /** When the last count began that it has seen succeed. */
@@ -205,54 +198,44 @@ final class PowerHosts {
         /** The highest token floor that it has applied. */
         long floor;
 
-        private final JournalContent found;
         private final Random random = new Random(scheduler.random().nextLong());
-        private final JournalHead head;
-        /** The process of each other member to which this one has a connection, as far as it knows. */
-        private final Map<String, Incarnation> peers = new HashMap<>();
-
-        private Consumer<String> closed = other -> {};
+        private final Optional<SimDataDirectory> directory;
+        private final SimHost node;
         private Optional<Consensus> consensus = Optional.empty();
-        private Optional<JournalStorage> storage = Optional.empty();
 
         private Incarnation(Host host) {
+            SimDataDirectory own = new SimDataDirectory(host.disk, context, random, this);
             this.host = host;
-            this.found = host.journal();
-            this.head = new JournalHead(
-                    found.nextId(random), "n" + host.number, Map.of(), found.nextNumber(context.wallMillis()));
-            this.voter = host.durable ? head.voter() : id + "@" + host.number;
+            this.directory = host.durable ? Optional.of(own) : Optional.empty();
+            this.node = new SimHost(addresses, context, SimHost.name(host.number), setup.settings(), directory);
+            this.voter = node.voter();
             scheduler.note("start " + id + " as " + voter
-                    + found.generation().map(at -> " in " + at).orElse(""));
+                    + own.found().generation().map(at -> " in " + at).orElse(""));
             byId.put(id, this);
             byVoter.put(voter, this);
-            history.opens(this, found);
+            history.opens(this, own.found());
             var unused = engine.join(id, context);
         }
 
         private void open() {
-            ConsensusEnvironment environment = new ConsensusEnvironment(
-                    context, context, random, logLimits, history, TokenTakers.TOKENS, () -> Seat.ELECTION_TIMEOUT);
-            if (!host.durable) {
-                begin(environment);
-                return;
-            }
-            JournalStorage.open(
-                            host.disk.openFor(context), head, found, environment.forJournal(), new JournalListener() {
-                                @Override
-                                public void failed(Throwable cause) {
-                                    scheduler.note(voter + " cannot keep its state: " + cause);
-                                    history.reach("failed disks and applies");
-                                }
-                            })
-                    .onFailure(refused -> exit())
-                    .onSuccess(opened -> {
-                        storage = Optional.of(opened);
-                        context.run(() -> begin(environment.with(opened)));
-                    });
+            node.mesh().tap((from, to, message) -> {
+                history.sends(this, Objects.requireNonNull(byId.get(to)).voter, message);
+                return () -> {};
+            });
+            node.start(new ConsensusEnvironment(
+                            context, context, random, logLimits, history, TokenTakers.TOKENS, node.mesh()::timeout))
+                    .onFailure(refused -> context.run(this::exit))
+                    .onSuccess(started -> begin());
         }
 
-        private void begin(ConsensusEnvironment environment) {
-            consensus = Optional.of(new Consensus(voter, this, this, environment, setup.plan(), true));
+        @Override
+        public void failed(Throwable cause) {
+            scheduler.note(voter + " cannot keep its state: " + cause);
+            history.reach("failed disks and applies");
+        }
+
+        private void begin() {
+            consensus = Optional.of(node.consensus());
             work();
             takers.ifPresent(all -> all.begin(this));
         }
@@ -277,8 +260,7 @@ final class PowerHosts {
         }
 
         private void close() {
-            consensus().close();
-            storage.ifPresentOrElse(open -> open.close().onComplete(done -> exit()), this::exit);
+            node.close().onComplete(done -> exit());
         }
 
         private void exit() {
@@ -309,7 +291,7 @@ final class PowerHosts {
         }
 
         boolean isSound() {
-            return storage.map(JournalStorage::isHealthy).orElse(true);
+            return directory.flatMap(SimDataDirectory::failure).isEmpty();
         }
 
         String group() {
@@ -317,100 +299,6 @@ final class PowerHosts {
                     .flatMap(Consensus::generation)
                     .map(Generation::group)
                     .orElse("");
-        }
-
-        private boolean isConnectedTo(Incarnation other) {
-            return other != this
-                    && !other.context.isKilled()
-                    && host.cutOff == other.host.cutOff
-                    && other.context.pausedFor().compareTo(DETECTION_TIMEOUT) < 0;
-        }
-
-        @Override
-        public Collection<String> connected() {
-            List<String> connected = new ArrayList<>();
-            hosts.forEach(
-                    other -> other.process.filter(this::isConnectedTo).ifPresent(one -> connected.add(one.voter)));
-            return connected;
-        }
-
-        @Override
-        public Optional<Location> locationOf(String other) {
-            return Optional.of(processOf(other))
-                    .filter(one -> one == this || isConnectedTo(one))
-                    .map(one -> new Location("n" + one.host.number, "", ""));
-        }
-
-        /** A process learns the format from the registers, and so not before they have served it. */
-        @Override
-        public int writtenFormat() {
-            return countedNanos >= 0 ? format : Math.min(format, Format.OLDEST);
-        }
-
-        @Override
-        public boolean hasFinishedDiscovery() {
-            return scheduler.nowNanos() > startedNanos;
-        }
-
-        /** The address of any process that has ended refuses connections, whether it had a directory or not. */
-        @Override
-        public boolean hasEnded(String other) {
-            Incarnation last = processOf(other);
-            return last.context.isKilled() && !last.moves && host.cutOff == last.host.cutOff;
-        }
-
-        @Override
-        public boolean isReplaced(String other) {
-            return hasEnded(other) && processOf(other).host.process.isPresent();
-        }
-
-        @Override
-        public boolean isListed(String other) {
-            return isFounder(other);
-        }
-
-        @Override
-        public int founderCount() {
-            return setup.founders();
-        }
-
-        @Override
-        public boolean isFounder(String other) {
-            return processOf(other).host.number < setup.listed();
-        }
-
-        @Override
-        public void send(String to, Buffer message) {
-            history.sends(this, to, message);
-            if (!processOf(to).context.isKilled()) {
-                peers.putIfAbsent(to, processOf(to));
-            }
-            Optional.ofNullable(peers.get(to))
-                    .ifPresent(receiver -> network.mesh().send(id, receiver.id, () -> receiver.receive(this, message)));
-        }
-
-        /** As the mesh does, a process ends its connection to an earlier process of a member before it hears a later one. */
-        private void receive(Incarnation from, Buffer message) {
-            Incarnation before = peers.getOrDefault(from.voter, from);
-            if (before.startedNanos <= from.startedNanos) {
-                peers.put(from.voter, from);
-                if (before != from) {
-                    closed.accept(from.voter);
-                }
-                consensus.ifPresent(one -> one.receive(from.voter, message));
-            }
-        }
-
-        @Override
-        public void onClosed(Consumer<String> listener) {
-            closed = listener;
-            network.mesh().onClosed(id, other -> {
-                Incarnation gone = Objects.requireNonNull(byId.get(other));
-                if (peers.getOrDefault(gone.voter, gone) == gone) {
-                    peers.remove(gone.voter);
-                    listener.accept(gone.voter);
-                }
-            });
         }
 
         @Override

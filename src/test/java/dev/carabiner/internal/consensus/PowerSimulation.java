@@ -70,6 +70,7 @@ final class PowerSimulation {
         this.history = hosts.history();
         this.mixed = setup.equals(new Setup(3, 3, THREE)) && random.nextInt(5) == 0;
         hosts.all().get(0).durable = !mixed;
+        network.mesh().lateHellos(0.2);
     }
 
     void readAlong(Consumer<String> reader) {

@@ -2,7 +2,6 @@ package dev.carabiner.internal.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.consensus.PowerHosts.Incarnation;
 import dev.carabiner.internal.consensus.journal.JournalFile;
 import dev.carabiner.internal.consensus.state.Generation;
@@ -19,7 +18,7 @@ final class RestoreTest {
     /** A cluster, and the backup that was made right after its start. */
     private record Story(ScriptedHosts cluster, TokenTakers takers, Backup backup) {
         static Story of(int members, VoterPlan plan) {
-            ScriptedHosts cluster = new ScriptedHosts(members, plan, Format.NEWEST);
+            ScriptedHosts cluster = new ScriptedHosts(members, plan);
             TokenTakers takers = cluster.hosts.takeTokens();
             cluster.serve();
             Backup backup = Backup.of(cluster.hosts);
@@ -222,7 +221,7 @@ final class RestoreTest {
 
     @Test
     void oldCopy_ofASingleVoter_doesNotWinOverTheGroupThatHasGrown() {
-        ScriptedHosts cluster = new ScriptedHosts(3, new VoterPlan(3, false), Format.NEWEST);
+        ScriptedHosts cluster = new ScriptedHosts(3, new VoterPlan(3, false));
         cluster.stop(2);
         cluster.stop(1);
         Backup backup = Backup.of(cluster.hosts);

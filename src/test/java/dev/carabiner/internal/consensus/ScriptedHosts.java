@@ -21,11 +21,13 @@ final class ScriptedHosts {
     final PowerHosts hosts;
 
     /** Starts all hosts, and waits until they have taken the seats. */
-    ScriptedHosts(int members, VoterPlan plan, int format) {
+    ScriptedHosts(int members, VoterPlan plan) {
         hosts = new PowerHosts(
-                new Setup(members, members, plan), scheduler, new SimNetwork(scheduler), LogLimits.DEFAULT);
+                new Setup(members, plan.strict() ? members : 2, plan),
+                scheduler,
+                new SimNetwork(scheduler),
+                LogLimits.DEFAULT);
         hosts.restarts = false;
-        hosts.format = format;
         hosts.all().forEach(hosts::start);
         runFor(5);
         serve();
