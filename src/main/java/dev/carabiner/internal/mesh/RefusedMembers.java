@@ -9,8 +9,8 @@ import java.util.Optional;
 
 /** The members of this cluster that this one has refused recently, and that may still run. */
 final class RefusedMembers {
-    /** How long a refused member counts as present. If it runs, it dials again by then. */
-    private static final long TIMEOUT_NANOS = Duration.ofSeconds(3).toNanos();
+    /** How long a refused member counts as present: the next dial begins within 3 s, and takes time too. */
+    private static final long TIMEOUT_NANOS = Duration.ofSeconds(5).toNanos();
 
     private final Ticker ticker;
     private final Map<String, Refused> byIncarnation = new HashMap<>();
