@@ -13,6 +13,7 @@ import dev.carabiner.internal.ports.MemberBus;
 import io.vertx.core.buffer.Buffer;
 import java.util.Collection;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Announces the present generation and its leader, for members that are behind or new. */
 record Announcements(
@@ -45,7 +46,11 @@ record Announcements(
             boolean all = seat.isPresent()
                     || !generations.hasCommitted()
                     || (leader.isEmpty() && (present.hasDurableVoter() || VoterIds.isDurable(self)));
-            Collection<String> to = all ? peers.connected() : present.members().toList();
+            // A fresh member may know the address of no voter.
+            Stream<String> fresh = leader.isPresent() ? others.fresh().stream() : Stream.empty();
+            Collection<String> to = all
+                    ? peers.connected()
+                    : Stream.concat(present.members(), fresh).distinct().toList();
             Buffer bytes = PacketCodec.encode(announcement, peers.format());
             for (String id : to) {
                 if (!id.equals(self)) {
