@@ -2,6 +2,8 @@ package dev.carabiner.sim;
 
 import dev.carabiner.internal.ports.LiveMembers;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -14,16 +16,17 @@ import java.util.Set;
  * detection time-out, and returns when it can be reached again.
  */
 public final class SimEngine {
+    private static final Duration NEWS = Duration.ofMillis(500);
+    private static final Duration DETECTION = Duration.ofSeconds(5);
 
     private final SimScheduler scheduler;
     private final SimNetwork network;
     private final Map<String, Observer> observers = new LinkedHashMap<>();
-    private Duration news = Duration.ofMillis(500);
-    private Duration detection = Duration.ofSeconds(5);
 
     private static final class Observer {
         final SimContext context;
         final Set<String> live = new LinkedHashSet<>();
+        final Map<String, Boolean> misjudged = new HashMap<>();
         Runnable onChange = () -> {};
 
         Observer(SimContext context) {
@@ -36,12 +39,6 @@ public final class SimEngine {
         this.network = network;
     }
 
-    /** Replaces the worst delays by those of production without stalls: a new dial, and a silence of 1.6 s. */
-    public void detectAsUsual(Duration roundTrip) {
-        news = roundTrip.multipliedBy(2);
-        detection = Duration.ofMillis(1_600);
-    }
-
     /**
      * Adds a new member to the cluster. Its own list is complete at once, because a joining member
      * is told of all others.
@@ -51,9 +48,9 @@ public final class SimEngine {
         Observer self = new Observer(context);
         observers.put(id, self);
         observers.keySet().stream().filter(other -> sees(id, other)).forEach(self.live::add);
-        lookAgain(id, Duration.ZERO, news);
+        lookAgain(id, Duration.ZERO, NEWS);
         // A member that is paused at the moment looks alive to a new member at first.
-        scheduler.world().runAfter(detection, () -> lookAgain(id, Duration.ZERO, news));
+        scheduler.world().runAfter(DETECTION, () -> lookAgain(id, Duration.ZERO, NEWS));
         return () -> Set.copyOf(self.live);
     }
 
@@ -66,7 +63,7 @@ public final class SimEngine {
     public void kill(String id) {
         observer(id).context.kill();
         network.mesh().killed(id);
-        lookAgain(id, Duration.ZERO, news);
+        lookAgain(id, Duration.ZERO, NEWS);
     }
 
     /**
@@ -76,25 +73,25 @@ public final class SimEngine {
     public void pause(String id) {
         observer(id).context.pause();
         network.mesh().paused(id);
-        lookAgain(id, detection, detection.plus(news));
+        lookAgain(id, DETECTION, DETECTION.plus(NEWS));
     }
 
     public void resume(String id) {
         observer(id).context.resume();
-        lookAgain(id, Duration.ZERO, news);
+        lookAgain(id, Duration.ZERO, NEWS);
     }
 
     /** Cuts these members off from all others. */
     public void cutOff(Set<String> ids) {
         network.cutOff(ids);
-        ids.forEach(id -> lookAgain(id, detection, detection.plus(news)));
+        ids.forEach(id -> lookAgain(id, DETECTION, DETECTION.plus(NEWS)));
     }
 
     public void heal() {
         network.heal();
         observers.forEach((id, observer) -> {
             if (!observer.context.isKilled()) {
-                lookAgain(id, Duration.ZERO, news);
+                lookAgain(id, Duration.ZERO, NEWS);
             }
         });
     }
@@ -105,10 +102,20 @@ public final class SimEngine {
      */
     public void misjudge(String observer, String subject, boolean alive) {
         Observer self = observer(observer);
+        self.misjudged.put(subject, alive);
         boolean changed = alive ? self.live.add(subject) : self.live.remove(subject);
         if (changed) {
             self.context.run(self.onChange);
         }
+    }
+
+    /** Applies each {@link #misjudge} that still lasts to the list of a real failure detector. */
+    Set<String> withMistakes(String observer, Set<String> detected) {
+        Set<String> ids = new HashSet<>(detected);
+        observer(observer).misjudged.forEach((subject, alive) -> {
+            boolean unused = alive ? ids.add(subject) : ids.remove(subject);
+        });
+        return ids;
     }
 
     private Observer observer(String id) {
@@ -140,6 +147,7 @@ public final class SimEngine {
     private void judge(String observer, String subject, Duration delay) {
         Observer self = observer(observer);
         self.context.runAfter(delay, () -> {
+            self.misjudged.remove(subject);
             boolean changed = sees(observer, subject) ? self.live.add(subject) : self.live.remove(subject);
             if (changed) {
                 self.onChange.run();
@@ -157,6 +165,6 @@ public final class SimEngine {
      */
     private boolean isHeard(String subject) {
         SimContext context = observer(subject).context;
-        return !context.isKilled() && context.pausedFor().compareTo(detection) < 0;
+        return !context.isKilled() && context.pausedFor().compareTo(DETECTION) < 0;
     }
 }

@@ -3,6 +3,7 @@ package dev.carabiner.sim;
 import dev.carabiner.internal.consensus.Consensus;
 import dev.carabiner.internal.consensus.ForeignFloor;
 import dev.carabiner.internal.consensus.group.ConsensusStatus;
+import dev.carabiner.internal.consensus.host.SimHost;
 import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
 import dev.carabiner.internal.consensus.seat.ConsensusListener;
 import dev.carabiner.internal.consensus.seat.LogLimits;
@@ -11,20 +12,13 @@ import dev.carabiner.internal.consensus.state.Operation;
 import dev.carabiner.internal.consensus.state.OperationResult;
 import dev.carabiner.internal.consensus.state.Version;
 import dev.carabiner.internal.consensus.state.VoterIds;
-import dev.carabiner.internal.consensus.voters.Location;
-import dev.carabiner.internal.consensus.voters.OpenContacts;
 import dev.carabiner.internal.consensus.voters.VoterPlan;
-import dev.carabiner.internal.mesh.StallTimeout;
+import dev.carabiner.internal.mesh.SimAddresses;
 import dev.carabiner.internal.ports.Distances;
 import dev.carabiner.internal.ports.LiveMembers;
-import dev.carabiner.internal.ports.MemberBus;
-import dev.carabiner.internal.ports.Register;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -35,7 +29,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -43,7 +36,7 @@ import java.util.stream.Stream;
 /**
  * Keeps registers by consensus among the simulated members, with the code of production. Moves the
  * leader from time to time. Three hosts or more are a strict cluster; two have the defaults.
- * Members go by the ids of their processes here. Only the consensus knows those of data directories.
+ * Members go by the ids of their processes here. Only the consensus knows their addresses and directories.
  */
 public final class SimGroup {
     private static final int VOTERS = 3;
@@ -51,10 +44,7 @@ public final class SimGroup {
     /** So small that logs end, and registers are handed over in pieces. */
     static final LogLimits LOG_LIMITS = new LogLimits(300, 64 << 10, 100);
 
-    private static final Duration SEARCH = Duration.ofMillis(100);
     private static final Duration GOVERN = Duration.ofMillis(400);
-    /** Members say something to each other five times a second. */
-    private static final Duration HEARD = Duration.ofMillis(500);
 
     private final SimScheduler scheduler;
     private final SimNetwork network;
@@ -64,9 +54,7 @@ public final class SimGroup {
     /** The same members, by their ids in the consensus. */
     private final Map<String, Seat> byVoter = new LinkedHashMap<>();
 
-    /** The id in the consensus of each process that ever ran. */
-    private final Map<String, String> voterByProcess = new HashMap<>();
-
+    private final SimAddresses addresses;
     private final VoterPlan plan;
     private final Events events;
     private final SimGroupValues values;
@@ -101,141 +89,32 @@ public final class SimGroup {
     }
 
     /** One member's part. */
-    private final class Seat implements MemberBus, OpenContacts {
+    private final class Seat {
         private final String id;
         private final String voter;
         private final Optional<SimJournal> journal;
         private final SimContext context;
-        private final Consensus consensus;
-        private final long startedNanos = scheduler.nowNanos();
-        /** When this member has heard each other one last. */
-        private final Map<String, Long> heardNanos = new HashMap<>();
-
-        private final StallTimeout stalls;
-        private Duration timeout = StallTimeout.SHORTEST;
-        private Optional<String> leader = Optional.empty();
-        private Runnable onNewLeader = () -> {};
-        private List<String> followers = List.of();
-        private Distances distances = Distances.NONE;
+        private final SimHost node;
 
         Seat(String id, SimContext context, Optional<SimJournal> journal) {
-            this.stalls = new StallTimeout(context.nanoTime());
             this.id = id;
             this.context = context;
             this.journal = journal;
-            this.voter = journal.map(SimJournal::voter).orElse(id);
-            voterByProcess.put(id, voter);
-            ConsensusEnvironment environment = new ConsensusEnvironment(
-                    context,
-                    context,
-                    new Random(scheduler.random().nextLong()),
-                    logLimits,
-                    new History(id, journal),
-                    values,
-                    () -> timeout);
-            this.consensus = new Consensus(
-                    voter,
-                    this,
-                    this,
-                    journal.map(own -> environment.with(own.storage())).orElse(environment),
-                    plan,
-                    true);
-            context.run(this::beat);
+            SimHost.Settings settings =
+                    SimHost.Settings.of(hosts, plan).with("cluster.priority", priorities.getOrDefault(host(id), 0));
+            this.node = new SimHost(addresses, context, host(id), settings, journal.map(SimJournal::directory));
+            this.voter = node.voter();
         }
 
-        /** As on the mesh, the time-out follows the stalls of this member and of all connected ones. */
-        private void beat() {
-            var unused = context.after(StallTimeout.HEARTBEAT_INTERVAL, this::beat);
-            stalls.beat(context.nanoTime());
-            long nanos =
-                    reachable().mapToLong(seat -> seat.stalls.nanos()).max().orElseThrow();
-            if (nanos > timeout.toNanos()) {
-                events.reached("a longer time-out after a stall");
-            }
-            timeout = Duration.ofNanos(nanos);
-            distances = consensus.distances().withIds(SimGroup.this::processOf);
-            boolean isNews = !leader.equals(consensus.leader()) || !followers.containsAll(consensus.followers());
-            leader = consensus.leader();
-            followers = consensus.followers();
-            if (isNews) {
-                onNewLeader.run();
-            }
+        /** The journal is open already, so the consensus runs when this returns. */
+        void start() {
+            Random random = new Random(scheduler.random().nextLong());
+            var unused = node.start(new ConsensusEnvironment(
+                    context, context, random, logLimits, new History(id, journal), values, node.mesh()::timeout));
         }
 
-        /** This member, and the others that a dial reaches. */
-        private Stream<Seat> reachable() {
-            return members.values().stream()
-                    .filter(seat -> seat == this || (!seat.context.isPaused() && network.connects(id, seat.id)));
-        }
-
-        @Override
-        public int priority() {
-            return priorities.getOrDefault(host(id), 0);
-        }
-
-        @Override
-        public boolean isListed(String other) {
-            return true;
-        }
-
-        @Override
-        public Optional<Location> locationOf(String other) {
-            boolean known = other.equals(voter) || reachable().anyMatch(seat -> seat.voter.equals(other));
-            return known ? Optional.of(new Location(host(other), "", "")) : Optional.empty();
-        }
-
-        @Override
-        public boolean isReplaced(String other) {
-            return hasEnded(other) && reachable().anyMatch(seat -> host(seat.id).equals(host(other)));
-        }
-
-        @Override
-        public Collection<String> connected() {
-            List<String> others = new ArrayList<>(byVoter.keySet());
-            others.remove(voter);
-            return others;
-        }
-
-        @Override
-        public int founderCount() {
-            return plan.strict() ? hosts : 0;
-        }
-
-        @Override
-        public boolean hasFinishedDiscovery() {
-            return scheduler.nowNanos() - startedNanos > SEARCH.toNanos()
-                    && (journal.isPresent() || !isSoleKeeperAwayFrom(id));
-        }
-
-        @Override
-        public boolean hasEnded(String other) {
-            return !VoterIds.isDurable(other)
-                    && !members.containsKey(other)
-                    && !moved.contains(other)
-                    && network.connects(id, other);
-        }
-
-        @Override
-        public void send(String to, Buffer message) {
-            if (VoterIds.isDurable(to)) {
-                // Nothing waits for the next process of a directory.
-                Optional.ofNullable(byVoter.get(to)).ifPresent(other -> sendToProcess(other.id, message));
-            } else {
-                sendToProcess(to, message);
-            }
-        }
-
-        private void sendToProcess(String to, Buffer message) {
-            network.mesh()
-                    .send(id, to, () -> Optional.ofNullable(members.get(to)).ifPresent(other -> {
-                        other.heardNanos.put(id, scheduler.nowNanos());
-                        other.consensus.receive(voter, message);
-                    }));
-        }
-
-        @Override
-        public void onClosed(Consumer<String> listener) {
-            network.mesh().onClosed(id, process -> listener.accept(voterByProcess.getOrDefault(process, process)));
+        Consensus consensus() {
+            return node.consensus();
         }
     }
 
@@ -295,6 +174,7 @@ public final class SimGroup {
         this.plan = new VoterPlan(VOTERS, hosts >= VOTERS);
         this.scheduler = scheduler;
         this.network = network;
+        this.addresses = new SimAddresses(scheduler, network);
         this.events = events;
         this.values = new SimGroupValues(events);
         scheduler.world().runAfter(GOVERN, this::govern);
@@ -307,7 +187,7 @@ public final class SimGroup {
     /** Has a member bring a token floor into the group. */
     public void raise(String id, long floor) {
         Seat seat = seat(id);
-        seat.context.run(() -> ForeignFloor.raise(seat.consensus, floor));
+        seat.context.run(() -> ForeignFloor.raise(seat.consensus(), floor));
     }
 
     /** Has the first leader bring a token floor into the group, before any shard exists. */
@@ -345,15 +225,18 @@ public final class SimGroup {
     /** Returns the leader; empty unless exactly one member believes that it leads. */
     public Optional<String> leader() {
         List<String> leaders = members.values().stream()
-                .filter(seat -> seat.consensus.isLeader() && !seat.context.isPaused())
+                .filter(seat -> seat.consensus().isLeader() && !seat.context.isPaused())
                 .map(seat -> seat.id)
                 .toList();
         return leaders.size() == 1 ? Optional.of(leaders.get(0)) : Optional.empty();
     }
 
-    /** Returns the voters of the latest generation. */
+    /** Returns the voters of the latest generation, without their addresses. */
     public List<String> voters() {
-        return latest().stream().flatMap(Generation::members).toList();
+        return latest().stream()
+                .flatMap(Generation::members)
+                .map(voter -> voter.split("@", -1)[0])
+                .toList();
     }
 
     /**
@@ -367,7 +250,7 @@ public final class SimGroup {
         survivorLags = lags;
     }
 
-    /** Lets the address of this life go silent for good at its end, because the next life gets another one. */
+    /** Gives the next life of this member another address. */
     public void moves(String id) {
         moved.add(id);
     }
@@ -379,6 +262,7 @@ public final class SimGroup {
             members.keySet().forEach(other -> network.roundTrip(host(id), host(other), Distances.FAR.multipliedBy(2)));
         }
         Seat seat = new Seat(id, context, journal);
+        context.enter(seat::start);
         members.put(id, seat);
         byVoter.put(seat.voter, seat);
     }
@@ -392,20 +276,20 @@ public final class SimGroup {
     }
 
     Consensus consensus(String id) {
-        return seat(id).consensus;
+        return seat(id).consensus();
     }
 
-    Register register(String id, String key) {
-        return seat(id).consensus.register(key);
+    SimHost node(String id) {
+        return seat(id).node;
     }
 
-    /** Lets a member remove others only while it leads, as in production. */
-    LiveMembers asLeader(String id, LiveMembers engine, LongSupplier registerBytes) {
-        Consensus consensus = seat(id).consensus;
+    /** Returns what a member knows of the others, with the mistakes and the size that the run dictates. */
+    LiveMembers liveMembers(String id, SimEngine engine, LongSupplier registerBytes) {
+        SimHost node = node(id);
         return new LiveMembers() {
             @Override
             public Set<String> ids() {
-                return engine.ids();
+                return engine.withMistakes(id, node.view().ids());
             }
 
             @Override
@@ -415,49 +299,45 @@ public final class SimGroup {
 
             @Override
             public boolean leads() {
-                return consensus.isLeader();
+                return node.view().leads();
             }
 
             @Override
             public Optional<String> leader() {
-                return consensus.leader().flatMap(SimGroup.this::processOf);
+                return node.view().leader();
             }
 
             @Override
             public boolean isFollowedBy(String other) {
-                return consensus.followers().contains(voterByProcess.getOrDefault(other, other));
+                return node.view().isFollowedBy(other);
             }
 
             @Override
             public boolean mayRemoveOthers() {
-                return consensus.isLeader();
+                return node.view().mayRemoveOthers();
             }
 
             @Override
             public long groupBornMillis() {
-                return consensus.generation().map(Generation::bornMillis).orElse(0L);
+                return node.groupBornMillis();
             }
         };
     }
 
-    private Optional<String> processOf(String voter) {
-        return Optional.ofNullable(byVoter.get(voter)).map(seat -> seat.id);
-    }
-
     Optional<Distances> distances(String id) {
-        return Optional.ofNullable(members.get(id)).map(seat -> seat.distances);
+        return Optional.ofNullable(members.get(id)).map(seat -> seat.node.distances());
     }
 
+    /** Sets {@code cluster.priority} for the next start on a host. */
     public void priority(String host, int priority) {
         priorities.put(host, priority);
     }
 
-    void onNewLeader(String id, Runnable listener) {
-        seat(id).onNewLeader = listener;
-    }
-
     void killed(String id) {
         Optional.ofNullable(members.remove(id)).ifPresent(seat -> byVoter.remove(seat.voter));
+        if (moved.remove(id)) {
+            addresses.move(host(id));
+        }
     }
 
     /**
@@ -486,7 +366,7 @@ public final class SimGroup {
     }
 
     private Stream<Generation> reached() {
-        return members.values().stream().flatMap(seat -> seat.consensus.generation().stream());
+        return members.values().stream().flatMap(seat -> seat.consensus().generation().stream());
     }
 
     /**
@@ -502,29 +382,10 @@ public final class SimGroup {
                 && values.hasCommitted(all.get(0));
     }
 
-    /**
-     * Whether one member alone keeps the registers, after the others have left in order, and this
-     * member cannot reach it. New members cannot tell this from a loss of power. The documents
-     * therefore say not to start any then, and the simulation has them wait.
-     */
-    private boolean isSoleKeeperAwayFrom(String id) {
-        return latest().filter(last -> last.voters().size() == 1)
-                .map(last -> members.get(last.voters().get(0)))
-                .filter(keeper -> !keeper.id.equals(id) && !hasJustHeard(id, keeper.id))
-                .isPresent();
-    }
-
-    private boolean hasJustHeard(String id, String other) {
-        return Optional.ofNullable(members.get(id))
-                .flatMap(seat -> Optional.ofNullable(seat.heardNanos.get(other)))
-                .filter(heard -> scheduler.nowNanos() - heard < HEARD.toNanos())
-                .isPresent();
-    }
-
     private void govern() {
         scheduler.world().runAfter(GOVERN, this::govern);
         members.values().stream()
-                .filter(seat -> !seat.context.isPaused() && seat.consensus.isLeader())
+                .filter(seat -> !seat.context.isPaused() && seat.consensus().isLeader())
                 .findFirst()
                 .ifPresent(this::govern);
         if (majorityLost) {
@@ -534,9 +395,10 @@ public final class SimGroup {
 
     /** An operator asks one member how the cluster stands, and follows its advice. */
     private void operate(Seat asked) {
-        asked.context.run(
-                () -> asked.consensus.status().survivors().stream().findFirst().ifPresent(survivor -> {
-                    Optional<String> refusal = asked.consensus.beginAnew(survivor);
+        asked.context.run(() -> asked.consensus().status().survivors().stream()
+                .findFirst()
+                .ifPresent(survivor -> {
+                    Optional<String> refusal = asked.consensus().beginAnew(survivor);
                     scheduler.note(
                             "--begin-anew " + survivor + " through " + asked.id + ": " + refusal.orElse("asked"));
                 }));
@@ -544,12 +406,12 @@ public final class SimGroup {
 
     /** Now and then lets another voter lead, which also makes the log short again. */
     private void govern(Seat leader) {
-        List<String> voters = leader.consensus.generation().orElseThrow().voters();
+        List<String> voters = leader.consensus().generation().orElseThrow().voters();
         List<String> living = voters.stream().filter(byVoter::containsKey).toList();
         if (movesTheLead && scheduler.random().nextInt(8) == 0) {
             String first = living.get(scheduler.random().nextInt(living.size()));
             leader.context.run(() -> {
-                var unused = leader.consensus.seal(voters, first);
+                var unused = leader.consensus().seal(voters, first);
             });
         }
     }
@@ -557,7 +419,7 @@ public final class SimGroup {
     /** Lets a member offer its seat, as it does before it hands over its shards. */
     void prepareToLeave(String id) {
         leaving.add(id);
-        seat(id).consensus.prepareToLeave();
+        seat(id).consensus().prepareToLeave();
     }
 
     /** Has a member replaced that is about to leave. */
@@ -566,20 +428,17 @@ public final class SimGroup {
         Seat seat = seat(id);
         Promise<Void> left = Promise.promise();
         if (seat.journal.isPresent() && scheduler.random().nextInt(4) == 0) {
-            seat.context.run(seat.consensus::giveUpSeat);
+            seat.context.run(seat.consensus()::giveUpSeat);
         }
-        seat.context.run(() -> seat.consensus.leave().onComplete(left));
+        seat.context.run(() -> seat.consensus().leave().onComplete(left));
         return seat.journal
-                .map(own -> left.future().compose(released -> close(seat, own)))
+                .map(own -> left.future().compose(released -> close(seat)))
                 .orElseGet(left::future);
     }
 
-    private static Future<Void> close(Seat seat, SimJournal journal) {
+    private static Future<Void> close(Seat seat) {
         Promise<Void> closed = Promise.promise();
-        seat.context.run(() -> {
-            seat.consensus.close();
-            journal.storage().close().onComplete(closed);
-        });
+        seat.context.run(() -> seat.node.close().onComplete(closed));
         return closed.future();
     }
 }

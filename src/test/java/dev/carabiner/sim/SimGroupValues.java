@@ -23,6 +23,9 @@ import java.util.stream.IntStream;
  * so this class stands before those of production, and sees the values there.
  */
 final class SimGroupValues implements Tokens {
+    /** The register that only the host of the consensus uses. */
+    private static final String FORMAT = "format";
+
     private final Tokens tokens = ProductionTokens.create();
     private final SimGroup.Events events;
     private final Map<String, SimRegister> registers = new TreeMap<>();
@@ -101,7 +104,7 @@ final class SimGroupValues implements Tokens {
     }
 
     private void written(Operation operation) {
-        if (operation instanceof Operation.Write write) {
+        if (operation instanceof Operation.Write write && !write.register().equals(FORMAT)) {
             register(write.register()).written(write.next());
         } else if (operation instanceof Operation.Extend extend) {
             SimRegister register = register(extend.register());
@@ -157,7 +160,7 @@ final class SimGroupValues implements Tokens {
         }
         writeRaised(raised);
         raised.forEach((key, value) -> {
-            if (value.after().isEmpty() && !key.equals(FLOOR)) {
+            if (value.after().isEmpty() && !key.equals(FLOOR) && !key.equals(FORMAT)) {
                 register(key).replace(value.before());
             }
         });

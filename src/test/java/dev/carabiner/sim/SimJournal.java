@@ -1,5 +1,6 @@
 package dev.carabiner.sim;
 
+import dev.carabiner.internal.consensus.host.SimDataDirectory;
 import dev.carabiner.internal.consensus.journal.JournalFile;
 import dev.carabiner.internal.consensus.journal.JournalListener;
 import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
@@ -8,13 +9,11 @@ import dev.carabiner.internal.consensus.state.Operation;
 import dev.carabiner.internal.consensus.state.OperationResult;
 import dev.carabiner.internal.consensus.state.Version;
 import dev.carabiner.internal.consensus.storage.JournalContent;
-import dev.carabiner.internal.consensus.storage.JournalHead;
 import dev.carabiner.internal.consensus.storage.JournalStorage;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Map;
 import java.util.Random;
 
 /**
@@ -24,7 +23,8 @@ import java.util.Random;
 final class SimJournal implements JournalListener {
     private final SimDisk disk;
     private final SimLedger ledger;
-    private final JournalHead head;
+    private final String name;
+    private final SimDataDirectory directory;
     private final Future<JournalStorage> opened;
     private final Deque<Unsynced> unsynced = new ArrayDeque<>();
     private boolean sound = true;
@@ -35,25 +35,19 @@ final class SimJournal implements JournalListener {
     SimJournal(String name, SimContext process, SimDisk disk, SimLedger ledger, Random random) {
         this.disk = disk;
         this.ledger = ledger;
-        JournalContent found =
-                disk.read(JournalFile.NAME).map(JournalContent::read).orElseGet(JournalContent::none);
-        ledger.found(name, found);
-        this.head = new JournalHead(found.nextId(random), name, Map.of(), found.nextNumber(process.wallMillis()));
+        this.name = name;
+        this.directory = new SimDataDirectory(disk, process, random, this);
+        ledger.found(name, directory.found());
         ConsensusEnvironment environment = new ConsensusEnvironment(process, process, random, SimGroup.LOG_LIMITS);
-        this.opened = JournalStorage.open(disk.openFor(process), head, found, environment.forJournal(), this);
+        this.opened = directory.start(name, environment);
     }
 
     Future<JournalStorage> opened() {
         return opened;
     }
 
-    /** Returns the storage, once it has {@link #opened}. */
-    JournalStorage storage() {
-        return opened.result();
-    }
-
-    String voter() {
-        return head.voter();
+    SimDataDirectory directory() {
+        return directory;
     }
 
     boolean isSound() {
@@ -108,12 +102,12 @@ final class SimJournal implements JournalListener {
     @Override
     public void failed(Throwable cause) {
         sound = false;
-        ledger.failed(head.name(), cause, cause instanceof IOException || cause instanceof OutOfMemoryError);
+        ledger.failed(name, cause, cause instanceof IOException || cause instanceof OutOfMemoryError);
     }
 
     @Override
     public void recovered() {
         sound = true;
-        ledger.recovered(head.name());
+        ledger.recovered(name);
     }
 }

@@ -187,7 +187,7 @@ public final class SimMembers {
         String id = context.name();
         LiveMembers seen = engine.join(id, context);
         group.ifPresent(here -> here.join(id, context, journal));
-        LiveMembers live = group.map(here -> here.asLeader(id, seen, () -> registerBytes.getAsLong()))
+        LiveMembers live = group.map(here -> here.liveMembers(id, engine, () -> registerBytes.getAsLong()))
                 .orElseGet(() -> ledByTheFirst(id, seen));
         Member self = new Member(
                 name,
@@ -207,7 +207,7 @@ public final class SimMembers {
                 settings.with(settings.nameWait(), settings.formatDelay(), spreadsLocks),
                 new MembershipPorts(register.port(id, context), context, context, live, hints.port(id)));
         engine.onChange(id, membership::membersChanged);
-        group.ifPresent(here -> here.onNewLeader(id, membership::membersChanged));
+        group.ifPresent(here -> here.node(id).onChange(membership::membersChanged));
         membership.onChange(this::countPlacement);
         hints.listen(id, membership::hint);
         SimMember member = new SimMember(name, id, context, membership, membership.start(), self.format());

@@ -1,5 +1,6 @@
 package dev.carabiner.sim;
 
+import dev.carabiner.internal.consensus.host.SimHost;
 import dev.carabiner.internal.ports.Register;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -239,8 +240,7 @@ public final class SimRegister {
 
     /** The register as one member uses it; answers arrive on that member's context. */
     public Register port(String id, SimContext context) {
-        return group.<Register>map(here -> new GroupPort(id, here.register(id, key)))
-                .orElseGet(() -> new Port(id, context));
+        return group.<Register>map(here -> new GroupPort(id, here.node(id))).orElseGet(() -> new Port(id, context));
     }
 
     /**
@@ -261,18 +261,20 @@ public final class SimRegister {
 
     private final class GroupPort implements Register {
         private final String id;
+        private final SimHost node;
         private final Register register;
         private final Attempts attempts = new Attempts();
 
-        GroupPort(String id, Register register) {
+        GroupPort(String id, SimHost node) {
             this.id = id;
-            this.register = register;
+            this.node = node;
+            this.register = node.register(key);
         }
 
         @Override
         public Future<@Nullable Buffer> read() {
             calls++;
-            return register.read();
+            return node.read(key);
         }
 
         @Override

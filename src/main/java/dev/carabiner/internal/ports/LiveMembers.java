@@ -6,7 +6,7 @@ import java.util.Set;
 
 /**
  * The failure detector: the members that are alive, judged by mesh connections in
- * {@code MemberRegisters}. A port. Members may disagree for a while, especially when one joins.
+ * {@code FailureDetector}. A port. Members may disagree for a while, especially when one joins.
  */
 @FunctionalInterface
 public interface LiveMembers {

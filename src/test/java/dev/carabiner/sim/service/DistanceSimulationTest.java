@@ -118,7 +118,6 @@ class DistanceSimulationTest {
     private static TimedCluster apart(long seed, Duration roundTrip) {
         TimedCluster cluster = new TimedCluster(seed, 32, seed % 2 == 1);
         cluster.members.registerBytes(() -> 0);
-        cluster.members.engine().detectAsUsual(roundTrip);
         cluster.members.network().mesh().killOnlyProcesses();
         TimedCluster.HOSTS.forEach(host -> cluster.distance(host, roundTrip));
         TimedCluster.HOSTS.forEach(cluster::start);

@@ -197,9 +197,8 @@ class LeaderSimulationTest {
     @TimedSeeds
     void priority_winsOverDistance_andWaitsTwiceAsLongAfterEachStarvation(long seed) {
         TimedCluster cluster = started(seed);
-        TimedHost preferred = cluster.followers().get(0);
+        TimedHost preferred = cluster.restart(cluster.followers().get(0), 1);
         cluster.distance(preferred.name(), ofMillis(60));
-        cluster.group.priority(preferred.name(), 1);
         cluster.pass(ofSeconds(30));
 
         for (int minutes : List.of(1, 2)) {
@@ -217,26 +216,36 @@ class LeaderSimulationTest {
 
     @TimedSeeds
     void leaderOfALargeTable_thatGivesUpItsVote_choosesTheHigherPriority(long seed) {
-        TimedCluster cluster = started(new TimedCluster(seed, 4, false));
+        TimedCluster cluster = startedWithPriorities(seed, false);
         cluster.enlargeRegisters();
         assertSuccessorByPriority(cluster, seed);
     }
 
     @TimedSeeds
     void stoppingLeader_choosesTheHigherPriority(long seed) {
-        assertSuccessorByPriority(started(seed), seed);
+        assertSuccessorByPriority(startedWithPriorities(seed, true), seed);
+    }
+
+    private static TimedCluster startedWithPriorities(long seed, boolean durable) {
+        TimedCluster cluster = new TimedCluster(seed, 4, durable);
+        cluster.group.priority("n0", 2);
+        cluster.group.priority(heir(seed), 1);
+        started(cluster).pass(ofSeconds(30));
+        cluster.takeLeaderChanges();
+        return cluster;
+    }
+
+    private static String heir(long seed) {
+        return seed % 2 == 0 ? "n1" : "n2";
     }
 
     private static void assertSuccessorByPriority(TimedCluster cluster, long seed) {
-        TimedHost heir = cluster.followers().get((int) (seed % 2));
-        cluster.group.priority(cluster.leader().name(), 2);
-        cluster.group.priority(heir.name(), 1);
         cluster.pass(ofSeconds(3));
 
         cluster.leader().terminate();
         cluster.pass(ofSeconds(3));
 
-        assertThat(cluster.leads(heir)).isTrue();
+        assertThat(cluster.leader().name()).isEqualTo(heir(seed));
         assertThat(cluster.takeLeaderChanges()).isOne();
     }
 

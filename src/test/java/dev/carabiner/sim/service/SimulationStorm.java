@@ -244,7 +244,10 @@ final class SimulationStorm {
     }
 
     private void startIfMissing(String name) {
-        if (cluster.running().stream().noneMatch(other -> name(other).equals(name))) {
+        // On the mesh, a member that is still shutting down has the port. Its end starts the next one.
+        List<SimulationNode> others = profile.consensus() ? cluster.started() : cluster.running();
+        if (others.stream()
+                .noneMatch(other -> name(other).equals(name) && !other.context().isKilled())) {
             cluster.start(name);
         }
     }

@@ -82,6 +82,16 @@ final class TimedCluster {
         }
     }
 
+    /** Kills a member, and returns its next incarnation, which has this {@code cluster.priority}. */
+    TimedHost restart(TimedHost host, int priority) {
+        int before = hosts.size();
+        members.kill(host.member);
+        group.priority(host.name(), priority);
+        start(host.name());
+        scheduler.runUntil("a start", Duration.ofSeconds(1), () -> hosts.size() > before);
+        return hosts.get(before);
+    }
+
     private void serve(SimMember member) {
         SimContext context = member.context();
         LockPorts ports = new LockPorts(

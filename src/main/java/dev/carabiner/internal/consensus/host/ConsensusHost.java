@@ -10,6 +10,7 @@ import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.consensus.voters.Location;
 import dev.carabiner.internal.mesh.MeshAccess;
 import dev.carabiner.internal.ports.Distances;
+import dev.carabiner.internal.ports.LiveMembers;
 import dev.carabiner.internal.ports.RaftStatus;
 import dev.carabiner.internal.ports.Register;
 import dev.carabiner.internal.ports.Ticker;
@@ -72,11 +73,27 @@ final class ConsensusHost {
      */
     record View(
             RaftStatus report,
-            Set<String> alive,
+            Set<String> ids,
             boolean leads,
             boolean actsForLeader,
             Set<String> followers,
-            Distances distances) {}
+            Distances distances)
+            implements LiveMembers {
+        @Override
+        public Optional<String> leader() {
+            return report.group().flatMap(RaftStatus.Group::leader);
+        }
+
+        @Override
+        public boolean isFollowedBy(String id) {
+            return followers.contains(id);
+        }
+
+        @Override
+        public boolean mayRemoveOthers() {
+            return leads || actsForLeader;
+        }
+    }
 
     /** @param environment without storage, which comes from the member's directory */
     ConsensusHost(MeshAccess mesh, ConsensusEnvironment environment, LocalMember member) {
@@ -140,7 +157,7 @@ final class ConsensusHost {
         Set<String> aliveNow = detector.alive();
         View before = view;
         RaftStatus report = before.report();
-        boolean otherMembers = !aliveNow.equals(before.alive());
+        boolean otherMembers = !aliveNow.equals(before.ids());
         if (!now.equals(status) || listed != joinList || otherMembers || !disk.equals(diskFailure)) {
             diskFailure = disk;
             status = now;

@@ -147,7 +147,7 @@ public final class MemberRegisters implements LiveMembers {
 
     @Override
     public Set<String> ids() {
-        return host.view().alive();
+        return host.view().ids();
     }
 
     @Override
@@ -157,12 +157,12 @@ public final class MemberRegisters implements LiveMembers {
 
     @Override
     public Optional<String> leader() {
-        return host.view().report().group().flatMap(RaftStatus.Group::leader);
+        return host.view().leader();
     }
 
     @Override
     public boolean isFollowedBy(String id) {
-        return host.view().followers().contains(id);
+        return host.view().isFollowedBy(id);
     }
 
     /** Returns the distances as of the last tick. */
@@ -178,7 +178,7 @@ public final class MemberRegisters implements LiveMembers {
     /** Whether this member is the leader, or maintains the ring because the leader does not. */
     @Override
     public boolean mayRemoveOthers() {
-        return host.view().leads() || host.view().actsForLeader();
+        return host.view().mayRemoveOthers();
     }
 
     @Override

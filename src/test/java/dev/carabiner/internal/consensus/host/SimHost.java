@@ -7,8 +7,12 @@ import dev.carabiner.internal.consensus.voters.VoterPlan;
 import dev.carabiner.internal.mesh.Hello;
 import dev.carabiner.internal.mesh.SimAddresses;
 import dev.carabiner.internal.mesh.SimMeshAccess;
+import dev.carabiner.internal.ports.Distances;
+import dev.carabiner.internal.ports.LiveMembers;
+import dev.carabiner.internal.ports.Register;
 import dev.carabiner.sim.SimContext;
 import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -58,6 +62,10 @@ public final class SimHost {
             Map<String, String> changed = new HashMap<>(values);
             changed.put(key, value.toString());
             return new Settings(changed);
+        }
+
+        public Settings onLoopback() {
+            return with("cluster.host", "127.0.0.1");
         }
 
         public CarabinerOptions options() {
@@ -121,7 +129,34 @@ public final class SimHost {
 
     /** Whether the registers have served this member. */
     public boolean isReady() {
-        return host().ready().succeeded();
+        return host != null && host.ready().succeeded();
+    }
+
+    /** See {@link MemberRegisters#onChange}. */
+    public void onChange(Runnable listener) {
+        var unused = host().onChange(listener);
+    }
+
+    /** Returns the members as of the last tick. */
+    public LiveMembers view() {
+        return host().view();
+    }
+
+    public Distances distances() {
+        return host().view().distances();
+    }
+
+    public long groupBornMillis() {
+        return host().groupBornMillis();
+    }
+
+    /** Returns a register for writing. Use {@link #read} for reading, so that the host sees the ring. */
+    public Register register(String name) {
+        return host().register(name);
+    }
+
+    public Future<@Nullable Buffer> read(String name) {
+        return host().read(name);
     }
 
     public Future<Void> close() {
