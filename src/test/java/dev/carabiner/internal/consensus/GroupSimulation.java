@@ -84,7 +84,7 @@ final class GroupSimulation {
         /** A list that is too short lets members form a group only on loopback. */
         SimHost.Settings settings() {
             SimHost.Settings settings = SimHost.Settings.of(listed, plan);
-            return plan.strict() && founders() == 0 ? settings.with("cluster.host", "127.0.0.1") : settings;
+            return plan.strict() && founders() == 0 ? settings.onLoopback() : settings;
         }
 
         /** Whether two groups must never be able to serve at the same time. */

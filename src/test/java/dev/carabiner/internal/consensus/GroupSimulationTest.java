@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Runs {@link GroupSimulation} for several lengths of {@code cluster.join} and values of
- * {@code cluster.raft}.
+ * Runs {@link GroupSimulation} and {@link FormingSimulation} for several lengths of
+ * {@code cluster.join} and values of {@code cluster.raft}.
  */
 @ExtendWith(Hushed.class)
 class GroupSimulationTest {
@@ -29,6 +29,18 @@ class GroupSimulationTest {
         Outcome outcome = new GroupSimulation(1, new Setup(5, 5, new VoterPlan(3, true))).restartBesideAMajority();
 
         assertThat(outcome.violations()).isEmpty();
+    }
+
+    @Test
+    @Tag("seeded")
+    void anyStart_formsOneGroup() {
+        SEEDS.assertClean(seed -> {
+            FormingSimulation simulation = new FormingSimulation(seed);
+            if (SEEDS.isReplay()) {
+                simulation.readAlong(System.out::println);
+            }
+            assertThat(simulation.run().violations()).isEmpty();
+        });
     }
 
     @Test

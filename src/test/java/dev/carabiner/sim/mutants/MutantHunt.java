@@ -12,6 +12,7 @@ final class MutantHunt {
     private static final String CONSENSUS = "ConsensusRun";
 
     private static final String POWER = "PowerRun";
+    private static final String FORMING = "FormingRun";
 
     private MutantHunt() {}
 
@@ -65,6 +66,9 @@ final class MutantHunt {
     private static String simulationOf(Mutant mutant) {
         if (JournalMutants.ALL.contains(mutant)) {
             return POWER;
+        }
+        if (FormingMutants.ALL.contains(mutant)) {
+            return FORMING;
         }
         return SourceTree.MAIN.className(mutant.edits().get(0).type()).contains(".consensus.") ? CONSENSUS : LOCKS;
     }

@@ -29,6 +29,7 @@ final class Mutants {
                         SpreadMutants.ALL,
                         ConsensusMutants.ALL,
                         GroupMutants.ALL,
+                        FormingMutants.ALL,
                         ProofMutants.ALL,
                         JournalMutants.ALL,
                         SlowDiskMutants.ALL)

@@ -111,6 +111,12 @@ class MutantsTest {
 
     @Test
     @Tag("slow")
+    void everyMutantOfForming_isCaughtWithinFiftySeeds() {
+        assertThat(MutantReport.of(FormingMutants.ALL, 50).survivors()).isEmpty();
+    }
+
+    @Test
+    @Tag("slow")
     void earlyExpiryAfterACheckpoint_isCaughtWithinFiftySeeds() {
         try (MutantCompiler compiler = new MutantCompiler()) {
             assertThat(MutantHunt.hunt(compiler.compile(RestartMutants.STALE_CHECKPOINT), 50))

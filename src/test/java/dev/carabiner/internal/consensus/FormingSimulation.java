@@ -1,0 +1,267 @@
+package dev.carabiner.internal.consensus;
+
+import dev.carabiner.internal.consensus.GroupSimulation.Outcome;
+import dev.carabiner.internal.consensus.host.SimHost;
+import dev.carabiner.internal.consensus.host.SimHost.Settings;
+import dev.carabiner.internal.consensus.voters.VoterPlan;
+import dev.carabiner.sim.SimNetwork.Weather;
+import dev.carabiner.sim.SimScheduler;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/**
+ * Members start in ways for which the manual promises a single group, with round trips of up to
+ * 240 ms and late hellos. No member ends here, so the checks are stricter than those of the
+ * {@link GroupSimulation}:
+ *
+ * <ul>
+ *   <li><b>SecondGroup</b>: only one group ever comes to serve.
+ *   <li><b>FalseProof</b>: no member advises {@code --begin-anew}.
+ *   <li><b>StoredGroup</b>: a member whose start is refused leaves no group in its directory.
+ *   <li><b>Stuck</b>: without a cut, the group serves all members.
+ * </ul>
+ */
+final class FormingSimulation {
+    private static final VoterPlan AUTO = new VoterPlan(3, false);
+    private static final VoterPlan THREE = new VoterPlan(3, true);
+    private static final Duration LONGEST_DELAY = Duration.ofMillis(120);
+    private static final Duration SERVICE_TIMEOUT = Duration.ofSeconds(20);
+
+    /** Longer than the search, and shorter than the silence after which a member may continue alone. */
+    private static final Duration CUT = Duration.ofSeconds(5);
+
+    /** How long Hazelcast may take to refuse a member. */
+    private static final Duration REFUSED_START = Duration.ofSeconds(15);
+
+    /** The seeds take these in turns. */
+    private static final List<Consumer<FormingSimulation>> SCENARIOS = List.of(
+            FormingSimulation::joinARunningMember,
+            FormingSimulation::joinThroughANonVoter,
+            FormingSimulation::loseTheFirstConnection,
+            FormingSimulation::learnTheAddressLate,
+            FormingSimulation::endTheSearchDuringAHandshake,
+            FormingSimulation::startANonVoterBehindACut,
+            FormingSimulation::cutTwoMembersApart,
+            FormingSimulation::startWithAShortList,
+            FormingSimulation::startWithAllListed,
+            FormingSimulation::startWithHalfListed,
+            FormingSimulation::startWithDifferentLists,
+            FormingSimulation::rejectTheSpares,
+            FormingSimulation::rejectAVoter,
+            FormingSimulation::startWithOtherSettings,
+            FormingSimulation::startBesideAnOldRelease);
+
+    private final Consumer<FormingSimulation> scenario;
+    /** Alternates between the two forms of a scenario that has two. */
+    private final boolean variant;
+
+    private final SimScheduler scheduler;
+    private final FormingHosts hosts;
+    private final boolean durable;
+    private final List<String> violations = new ArrayList<>();
+
+    FormingSimulation(long seed) {
+        this.scenario = SCENARIOS.get((int) (seed % SCENARIOS.size()));
+        this.variant = seed / SCENARIOS.size() % 2 == 1;
+        this.scheduler = new SimScheduler(seed * 0x9E3779B97F4A7C15L);
+        this.hosts = new FormingHosts(scheduler);
+        this.durable = scheduler.chance(0.3);
+    }
+
+    void readAlong(Consumer<String> reader) {
+        scheduler.readAlong(reader);
+    }
+
+    Outcome run() {
+        Duration oneWay = scheduler.between(Duration.ofMillis(1), LONGEST_DELAY);
+        scheduler.note("a message takes up to " + oneWay);
+        hosts.network.weather(new Weather(0, 0, oneWay.dividedBy(2), oneWay));
+        hosts.network.mesh().lateHellos(0.5);
+        hosts.addresses.cutsReject(scheduler.chance(0.5));
+        scenario.accept(this);
+        if (hosts.groups().size() > 1) {
+            violations.add("SecondGroup: " + hosts.groups());
+        }
+        return new Outcome(violations, Map.of());
+    }
+
+    /** In the variant, both dial each other. */
+    private void joinARunningMember() {
+        Settings settings = variant ? listing(AUTO, 0, 1) : listing(AUTO, 0);
+        serveAlone(settings);
+        hosts.startTogether(settings, 1, 2);
+        awaitService();
+    }
+
+    private void joinThroughANonVoter() {
+        VoterPlan plan = variant ? THREE : AUTO;
+        hosts.start(0, listing(plan, 0).with("cluster.form", true));
+        scheduler.runFor(Duration.ofSeconds(1));
+        hosts.start(1, listing(plan, 0));
+        awaitService();
+        hosts.start(2, Settings.of(1, plan).with("cluster.vote", false));
+        awaitService();
+        hosts.startTogether(listing(plan, 2), 3, 4, 5);
+        awaitService();
+    }
+
+    private void loseTheFirstConnection() {
+        serveAlone(listing(AUTO, 0));
+        SimHost second = hosts.start(1, listing(AUTO, 0));
+        scheduler.runUntil("a connection", SERVICE_TIMEOUT, () -> second.mesh().isConnected(hosts.id(0)));
+        hosts.network.mesh().reset(hosts.id(1), hosts.id(0));
+        awaitService();
+    }
+
+    /** Hazelcast finds the members, and needs longer for that than the search of the mesh. */
+    private void learnTheAddressLate() {
+        serveAlone(listing(AUTO));
+        SimHost second = hosts.start(1, listing(AUTO));
+        second.mesh().expectAddresses();
+        scheduler.runFor(scheduler.between(Duration.ofSeconds(2), Duration.ofSeconds(8)));
+        second.mesh().seek(List.of(SimHost.name(0)));
+        awaitService();
+    }
+
+    /** Only the running member learns the address of the other. */
+    private void endTheSearchDuringAHandshake() {
+        hosts.network.weather(new Weather(0, 0, LONGEST_DELAY, LONGEST_DELAY));
+        serveAlone(listing(AUTO));
+        SimHost second = hosts.start(1, listing(AUTO));
+        second.mesh().expectAddresses();
+        hosts.members().get(0).mesh().seek(List.of(SimHost.name(1)));
+        scheduler.runUntil("a handshake", SERVICE_TIMEOUT, second.mesh()::hasHandshake);
+        second.mesh().seek(List.of());
+        awaitService();
+    }
+
+    private void startANonVoterBehindACut() {
+        serveAlone(listing(AUTO, 0));
+        hosts.cutOff(1);
+        hosts.start(1, Settings.of(1, AUTO).with("cluster.vote", false));
+        healLater();
+    }
+
+    private void cutTwoMembersApart() {
+        serveAlone(listing(AUTO, 0));
+        hosts.start(1, listing(AUTO, 0));
+        awaitService();
+        // Outside strict mode, a refusal counts as the end of a member without a directory.
+        hosts.addresses.cutsReject(durable);
+        hosts.cutOff(1);
+        healLater();
+    }
+
+    private void startWithAShortList() {
+        hosts.cutOff(3, 4, 5);
+        hosts.start(0, listing(THREE, 0, 3).with("cluster.form", true));
+        hosts.startTogether(listing(THREE, 0, 3), 1, 2, 3, 4, 5);
+        healLater();
+    }
+
+    private void startWithAllListed() {
+        hosts.cutOff(3, 4, 5);
+        hosts.startTogether(listing(THREE, 0, 1, 2, 3, 4, 5), 0, 1, 2, 3, 4, 5);
+        healLater();
+    }
+
+    private void startWithHalfListed() {
+        hosts.cutOff(3, 4, 5);
+        hosts.startTogether(listing(THREE, 0, 1, 3), 0, 1, 2, 3, 4, 5);
+        healLater();
+    }
+
+    /** New hosts are to replace the old ones. One of them still lists both. */
+    private void startWithDifferentLists() {
+        hosts.cutOff(3, 4, 5);
+        hosts.startTogether(listing(THREE, 0, 1, 2), 0, 1, 2);
+        hosts.startTogether(listing(THREE, 3, 4, 5), 3, 4);
+        hosts.start(5, listing(THREE, 0, 1, 2, 3, 4, 5));
+        healLater();
+    }
+
+    /** Any three members may form a group here: on loopback, or with names that lead to several hosts. */
+    private void rejectTheSpares() {
+        List<String> pairs = List.of("pair0", "pair1", "pair2");
+        for (int host = 0; host < pairs.size(); host++) {
+            hosts.addresses.alias(pairs.get(host), List.of(SimHost.name(host), SimHost.name(host + 3)));
+        }
+        Settings settings = variant ? Settings.of(List.of("n0", "n3"), THREE).onLoopback() : Settings.of(pairs, THREE);
+        hosts.startTogether(settings, 0, 1, 2);
+        awaitService();
+        hosts.startTogether(settings, 3, 4, 5);
+        awaitService();
+        hosts.addresses.cutsReject(true);
+        hosts.cutOff(3, 4, 5);
+        healLater();
+    }
+
+    private void rejectAVoter() {
+        hosts.startTogether(listing(THREE, 0, 1, 2), 0, 1, 2);
+        awaitService();
+        hosts.addresses.cutsReject(true);
+        hosts.cutOff(0);
+        healLater();
+    }
+
+    private void startWithOtherSettings() {
+        Settings settings = listing(AUTO, 0);
+        serveAlone(settings);
+        startRefused(variant ? settings.with("cluster.name", "other") : settings.with("locks.shards", 16));
+    }
+
+    private void startBesideAnOldRelease() {
+        hosts.startOutdated(0, listing(AUTO, 0));
+        hosts.start(1, Settings.of(2, AUTO).with("cluster.vote", false));
+        startRefused(listing(AUTO, 0, 1));
+    }
+
+    private Settings listing(VoterPlan plan, int... listed) {
+        Settings settings =
+                Settings.of(IntStream.of(listed).mapToObj(SimHost::name).toList(), plan);
+        return durable ? withDirectory(settings) : settings;
+    }
+
+    private static Settings withDirectory(Settings settings) {
+        return settings.with("data.dir", "simulated");
+    }
+
+    private void serveAlone(Settings settings) {
+        hosts.start(0, settings);
+        awaitService();
+        scheduler.runFor(scheduler.between(Duration.ZERO, Duration.ofSeconds(1)));
+    }
+
+    private void startRefused(Settings settings) {
+        SimHost refused = hosts.start(2, withDirectory(settings));
+        scheduler.runFor(REFUSED_START);
+        refused.consensus().generation().ifPresent(stored -> violations.add("StoredGroup: " + stored));
+    }
+
+    private void healLater() {
+        scheduler.runFor(CUT);
+        hosts.members().stream()
+                .flatMap(member -> member.consensus().status().survivors().stream())
+                .forEach(survivor -> violations.add("FalseProof: " + survivor + " is to begin anew"));
+        hosts.network.heal();
+        awaitService();
+    }
+
+    private void awaitService() {
+        long endNanos = scheduler.nowNanos() + SERVICE_TIMEOUT.toNanos();
+        while (!hosts.members().stream()
+                .allMatch(member ->
+                        member.isReady() && member.consensus().leader().isPresent())) {
+            if (scheduler.nowNanos() >= endNanos) {
+                violations.add("Stuck: "
+                        + hosts.members().stream().map(SimHost::consensus).toList());
+                return;
+            }
+            scheduler.runFor(Duration.ofMillis(100));
+        }
+    }
+}

@@ -1,0 +1,119 @@
+package dev.carabiner.sim.mutants;
+
+import static dev.carabiner.sim.mutants.Mutant.edit;
+
+import java.util.List;
+
+/** Mutants of who may form a group, and when. Fifty seeds catch each. */
+final class FormingMutants {
+    static final List<Mutant> ALL = List.of(
+            Mutant.of(
+                    "a member forms a group before it has searched",
+                    "A running member may be at any seed.",
+                    edit("BootstrapPolicy", "mesh.hasSearched() &&", "")),
+            Mutant.of(
+                    "a member forms a group before a peer's hello",
+                    "That peer may have a group.",
+                    edit("BootstrapPolicy", "ids.knowsAllConnected() &&", "")),
+            Mutant.of(
+                    "a member beside an old release stores a group",
+                    "Its start is about to fail.",
+                    edit("BootstrapPolicy", "mesh.outdatedMember().isPresent()", "false")),
+            Mutant.of(
+                    "a member with other settings stores a group",
+                    "Its start is about to fail.",
+                    edit("BootstrapPolicy", "!mesh.discoveredMembers().isEmpty()", "false")),
+            Mutant.of(
+                    "a member of another cluster stores a group",
+                    "Its start is about to fail.",
+                    edit("BootstrapPolicy", "mesh.unknownPeer().isPresent()", "false")),
+            Mutant.of(
+                    "a short list may form a group",
+                    "Hosts that it lacks may have one.",
+                    edit("BootstrapPolicy", "configured != JoinList.TOO_SHORT", "true")),
+            Mutant.of(
+                    "every member counts as one on loopback",
+                    "Only there can no partition hide a group.",
+                    edit("JoinList", "!loopback", "false")),
+            Mutant.of(
+                    "founders are not counted",
+                    "Those that are missing must be too few for a quorum.",
+                    edit("BootstrapPolicy", "? found.size() : 0", "? 0 : 0")),
+            Mutant.of(
+                    "a name with several members counts as one founder",
+                    "The number of founders is unknown then.",
+                    edit("BootstrapPolicy", "oneEach &&", "")),
+            Mutant.of(
+                    "a list that is too short names the founders",
+                    "They could never fill the seats.",
+                    edit("BootstrapPolicy", "&& found.size() >= plan.seats()", "")),
+            Mutant.of(
+                    "every member is a founder",
+                    "Only those at the seeds are counted.",
+                    edit("BootstrapPolicy", "ids.isAmong(id, mesh.membersAtSeeds())", "true")),
+            Mutant.of(
+                    "a refusal always counts as an end",
+                    "Without known founders, a firewall would make a second group.",
+                    edit("BootstrapPolicy", "plan.strict() && founderCount() == 0", "false")),
+            Mutant.of(
+                    "a refusal proves that a member was replaced",
+                    "A firewall refuses too.",
+                    edit("MeshPeers", "Evidence.REPLACED", "Evidence.REFUSED")),
+            Mutant.of(
+                    "silence counts as a refusal",
+                    "A silent member may be running.",
+                    edit("FailureDetector", "Mesh.isRefused(outcome.cause())", "true")),
+            Mutant.of(
+                    "the search ends before each seed is dialled",
+                    "A running member may be at any seed.",
+                    edit("Seeds", "state.dialled && isConnected(state)", "isConnected(state)")),
+            Mutant.of(
+                    "the search ends without a member that has responded",
+                    "Its connection may have ended at once.",
+                    edit("Seeds", "state.dialled && isConnected(state)", "state.dialled")),
+            Mutant.of(
+                    "the search ends during a handshake",
+                    "That peer may have a group.",
+                    edit("Seeds", "&& handshakes == 0", "")),
+            Mutant.of(
+                    "the search ends before Hazelcast has named the members",
+                    "Any of them may have a group.",
+                    edit("Seeds", "!expecting && states", "states")),
+            Mutant.of(
+                    "the search times out before Hazelcast has named the members",
+                    "Any of them may have a group.",
+                    edit("Seeds", "!expecting && nowNanos", "nowNanos")),
+            Mutant.of(
+                    "the search has no time for the members that Hazelcast names",
+                    "Its timeout counts from then.",
+                    edit("Seeds", "expecting = false; sinceNanos = nowNanos;", "expecting = false;")),
+            Mutant.of(
+                    "a member forms alone beside one that is not known to be fresh",
+                    "That one may have a group.",
+                    edit("Joining", "others.fresh().containsAll(connected)", "true")),
+            Mutant.of(
+                    "only voters tell a fresh member of their group",
+                    "It may know the address of none.",
+                    edit("Announcements", "others.fresh().stream()", "Stream.empty()")),
+            Mutant.of(
+                    "a member forms a group although it has heard of one",
+                    "It joins that group, or waits for an operator.",
+                    edit(
+                            "Joining",
+                            "private boolean knowsOfGroup() {",
+                            "private boolean knowsOfGroup() { if (true) return false;")),
+            Mutant.of(
+                    "a member without a vote forms a group",
+                    "It waits for a voter.",
+                    edit("Joining", "votingStatus == VotingStatus.ELIGIBLE &&", "")),
+            Mutant.of(
+                    "members with different lists form a group",
+                    "The longer list may hide a quorum.",
+                    edit("Joining", "&& fresh.founderCount() == peers.founderCount()", "")),
+            Mutant.of(
+                    "three of six founders form a group",
+                    "The other three could form one too.",
+                    edit("Joining", "plan.neededToForm(founders)", "plan.seats()")));
+
+    private FormingMutants() {}
+}
