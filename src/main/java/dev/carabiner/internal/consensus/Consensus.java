@@ -6,7 +6,6 @@ import dev.carabiner.internal.consensus.calls.PendingOperations;
 import dev.carabiner.internal.consensus.calls.TokenFloor;
 import dev.carabiner.internal.consensus.calls.VersionedRegister;
 import dev.carabiner.internal.consensus.group.ConsensusStatus;
-import dev.carabiner.internal.consensus.group.Contenders;
 import dev.carabiner.internal.consensus.group.Departure;
 import dev.carabiner.internal.consensus.group.ForkCheck;
 import dev.carabiner.internal.consensus.group.ForwardedCalls;
@@ -18,6 +17,7 @@ import dev.carabiner.internal.consensus.group.RestartCheck;
 import dev.carabiner.internal.consensus.group.Resumption;
 import dev.carabiner.internal.consensus.group.RivalCheck;
 import dev.carabiner.internal.consensus.group.StateTransfer;
+import dev.carabiner.internal.consensus.leader.Contenders;
 import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.packets.PacketCodec;
 import dev.carabiner.internal.consensus.packets.VotingStatus;
@@ -144,7 +144,7 @@ public final class Consensus {
         this.restart = new RestartCheck(self, others, this::send, generation().isPresent(), now());
         this.forks = new ForkCheck(self, environment, generations, floor, restart, resumption);
         this.announcements = new Announcements(self, bus, peers, generations, others, departure, resumption);
-        this.statusReader = new StatusReader(self, plan, peers, generations, others, joining);
+        this.statusReader = new StatusReader(self, plan, peers, generations, others, contenders.slowVoters(), joining);
         generation().ifPresent(this::enterGeneration);
         bus.onClosed(this::onDisconnected);
         tick();
@@ -381,7 +381,7 @@ public final class Consensus {
         Generation announced = announcement.generation();
         long now = now();
         others.onAnnouncement(from, announcement, generations, now);
-        contenders.onAnnouncement(from, announcement);
+        contenders.onAnnouncement(from, announcement, generations, now);
         if (!generations.isPresent(announced)) {
             policy.onOtherGeneration(from, announcement, seat, now);
             return;

@@ -2,6 +2,7 @@ package dev.carabiner.internal.consensus;
 
 import dev.carabiner.internal.consensus.group.ConsensusStatus;
 import dev.carabiner.internal.consensus.group.Joining;
+import dev.carabiner.internal.consensus.leader.SlowVoters;
 import dev.carabiner.internal.consensus.seat.Seat;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.VoterIds;
@@ -20,6 +21,7 @@ record StatusReader(
         PeerConnections peers,
         GenerationTracker generations,
         OtherMembers others,
+        SlowVoters slowVoters,
         Joining joining) {
 
     ConsensusStatus read(Optional<Seat> seat, Optional<String> leader) {
@@ -34,8 +36,8 @@ record StatusReader(
                         ? seat.isPresent()
                         : others.liveness().isReachable(id) && !others.hasLeft(present, id) && !hasFailedDisk(id)),
                 voters((present, id) -> !hasLeader && others.isOut(present, id)),
-                voters((present, id) -> others.slowVoters().isSlow(id)),
-                voters((present, id) -> others.slowVoters().isStarved(id)),
+                voters((present, id) -> slowVoters.isSlow(id)),
+                voters((present, id) -> slowVoters.isStarved(id)),
                 others.partners().size() + 1,
                 plan.neededToForm(peers.founderCount()),
                 others.fresh().size() - others.partners().size(),

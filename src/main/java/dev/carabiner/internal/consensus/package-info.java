@@ -1,11 +1,11 @@
 /**
  * Replicates the registers of the cluster by Raft (Ongaro and Ousterhout, 2014).
  *
- * <p>May use {@code ports}, {@code consensus.group}, {@code consensus.voters},
- * {@code consensus.calls}, {@code consensus.seat}, {@code consensus.storage},
- * {@code consensus.packets}, {@code consensus.state}, the messages of MicroRaft, and buffers and
- * futures of Vert.x. The invariants below hold for these packages together. The page Glossary
- * defines the terms, and the page Consensus explains the design.
+ * <p>May use {@code ports}, {@code consensus.group}, {@code consensus.leader},
+ * {@code consensus.voters}, {@code consensus.calls}, {@code consensus.seat},
+ * {@code consensus.storage}, {@code consensus.packets}, {@code consensus.state}, the messages of
+ * MicroRaft, and buffers and futures of Vert.x. The invariants below hold for these packages
+ * together. The page Glossary defines the terms, and the page Consensus explains the design.
  *
  * <p>Entry class: {@link Consensus}, one for each member. Production and simulation run the same
  * class; time, messages and randomness come in through its ports.

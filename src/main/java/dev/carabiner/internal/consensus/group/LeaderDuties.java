@@ -1,6 +1,9 @@
 package dev.carabiner.internal.consensus.group;
 
 import dev.carabiner.internal.consensus.calls.PendingOperations;
+import dev.carabiner.internal.consensus.leader.Contenders;
+import dev.carabiner.internal.consensus.leader.LeaderPlacement;
+import dev.carabiner.internal.consensus.leader.Succession;
 import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.packets.PacketSender;
 import dev.carabiner.internal.consensus.packets.VotingStatus;
@@ -9,10 +12,8 @@ import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
 import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.consensus.voters.AbsentVoters;
-import dev.carabiner.internal.consensus.voters.LeaderPlacement;
 import dev.carabiner.internal.consensus.voters.LivenessCheck;
 import dev.carabiner.internal.consensus.voters.OtherMembers;
-import dev.carabiner.internal.consensus.voters.Succession;
 import dev.carabiner.internal.consensus.voters.VoterPlan;
 import dev.carabiner.internal.consensus.voters.VoterSelection;
 import dev.carabiner.internal.ports.RingView;
@@ -90,9 +91,9 @@ public final class LeaderDuties {
 
     private void lead(Seat seat, long nowNanos) {
         Generation present = seat.generation();
-        boolean starved = others.slowVoters().isStarved(self);
+        boolean starved = contenders.slowVoters().isStarved(self);
         if (!(starved && contenders.areAllStarved(present))
-                && others.slowVoters().shouldStepDown(present, nowNanos)) {
+                && contenders.slowVoters().shouldStepDown(present, nowNanos)) {
             LOG.log(
                     Level.WARNING,
                     starved

@@ -1,9 +1,9 @@
 /**
  * How a group forms, changes its voters, meets another group, and ends.
  *
- * <p>May use {@code ports}, {@code consensus.voters}, {@code consensus.calls},
- * {@code consensus.seat}, {@code consensus.storage}, {@code consensus.packets},
- * {@code consensus.state}, and buffers and futures of Vert.x.
+ * <p>May use {@code ports}, {@code consensus.leader}, {@code consensus.voters},
+ * {@code consensus.calls}, {@code consensus.seat}, {@code consensus.storage},
+ * {@code consensus.packets}, {@code consensus.state}, and buffers and futures of Vert.x.
  *
  * <p>Entry classes: {@link GenerationPolicy} decides when a member changes its generation or group.
  * {@link Joining} serves a member without a group, {@link LeaderDuties} the leader,

@@ -36,7 +36,6 @@ public final class OtherMembers {
 
     private final SameNameCheck sameNames;
     private final Survivors survivors;
-    private final SlowVoters slowVoters;
     private OptionalLong voterSeenNanos = OptionalLong.empty();
 
     /** @param partner whether it may form a group with this member */
@@ -47,7 +46,6 @@ public final class OtherMembers {
         this.peers = peers;
         this.sameNames = new SameNameCheck(self, peers, sender);
         this.survivors = new Survivors(self, peers, sender);
-        this.slowVoters = new SlowVoters(self, peers, sender);
     }
 
     public SameNameCheck sameNames() {
@@ -56,10 +54,6 @@ public final class OtherMembers {
 
     public Survivors survivors() {
         return survivors;
-    }
-
-    public SlowVoters slowVoters() {
-        return slowVoters;
     }
 
     public MemberLiveness liveness() {
@@ -89,7 +83,6 @@ public final class OtherMembers {
         if (own.isPresent(announcement.generation())
                 && announcement.generation().voters().contains(id)) {
             voterSeenNanos = OptionalLong.of(nowNanos);
-            slowVoters.onAnnouncement(id, announcement, liveness.reachableCount(), nowNanos);
         }
         if (!announcement.leader().isEmpty()) {
             survivors.forget(id);
@@ -115,7 +108,6 @@ public final class OtherMembers {
     public void onDisconnected(String id, long nowNanos) {
         fresh.remove(id);
         survivors.forget(id);
-        slowVoters.onDisconnected(id);
         liveness.onDisconnected(id, nowNanos);
     }
 

@@ -1,5 +1,5 @@
 /**
- * What a member knows of the others, and which of them should vote and lead.
+ * What a member knows of the others, and which of them should vote.
  *
  * <p>May use {@code ports}, {@code base.binary}, {@code consensus.storage},
  * {@code consensus.packets} and {@code consensus.state}.

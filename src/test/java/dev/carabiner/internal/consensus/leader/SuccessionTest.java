@@ -1,9 +1,9 @@
-package dev.carabiner.internal.consensus.voters;
+package dev.carabiner.internal.consensus.leader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.carabiner.internal.consensus.voters.Succession.Contender;
-import dev.carabiner.internal.consensus.voters.Succession.Health;
+import dev.carabiner.internal.consensus.leader.Succession.Contender;
+import dev.carabiner.internal.consensus.leader.Succession.Health;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,4 +1,4 @@
-package dev.carabiner.internal.consensus.voters;
+package dev.carabiner.internal.consensus.leader;
 
 import dev.carabiner.internal.consensus.packets.Vitals;
 import dev.carabiner.internal.consensus.state.Generation;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * <p>A probe also waits in the event loops at both ends, and load must not look like distance. So
  * the distance falls with any quick probe, but rises only by what the stalls cannot explain.
  */
-public final class RoundTrips {
+final class RoundTrips {
     private static final int RECENT_SAMPLES = 7;
 
     /** A new link starts with the quickest of so many probes, because its members may never be idle. */
@@ -51,11 +51,11 @@ public final class RoundTrips {
         }
     }
 
-    public RoundTrips(String self) {
+    RoundTrips(String self) {
         this.self = self;
     }
 
-    public void onReply(String from, Duration took, Vitals vitals, Duration ownStall) {
+    void onReply(String from, Duration took, Vitals vitals, Duration ownStall) {
         Link link = links.computeIfAbsent(from, first -> new Link(vitals));
         link.vitals = vitals;
         link.samples.add(took);
@@ -70,21 +70,21 @@ public final class RoundTrips {
                 Collections.min(List.of(Collections.max(List.of(link.distance, unexplained)), quickest, DELAY_LIMIT));
     }
 
-    public void onDisconnected(String id) {
+    void onDisconnected(String id) {
         links.remove(id);
     }
 
-    public Optional<Vitals> vitalsOf(String id) {
+    Optional<Vitals> vitalsOf(String id) {
         return Optional.ofNullable(links.get(id)).map(link -> link.vitals);
     }
 
     /** Returns the distance of the nearest quorum; zero if none responds. */
-    public Duration toQuorum(Generation present) {
+    Duration toQuorum(Generation present) {
         return toQuorum(present, link -> link.distance).orElse(Duration.ZERO);
     }
 
     /** The same with jitter and load. If no quorum responds, it is as long as any distance. */
-    public Duration medianToQuorum(Generation present) {
+    Duration medianToQuorum(Generation present) {
         return toQuorum(present, Link::median).orElse(DELAY_LIMIT);
     }
 
@@ -99,13 +99,13 @@ public final class RoundTrips {
     }
 
     /** Returns the round trips of this member's commit. */
-    public Duration commit(Generation present, Optional<String> leader) {
+    Duration commit(Generation present, Optional<String> leader) {
         return leader.map(links::get)
                 .map(link -> link.distance.plus(Collections.min(List.of(link.vitals.commit(), link.vitals.quorum()))))
                 .orElseGet(() -> toQuorum(present));
     }
 
-    public Distances distances(Duration commit) {
+    Distances distances(Duration commit) {
         Map<String, Duration> paths = new HashMap<>(Map.of(self, commit.multipliedBy(2)));
         links.forEach((id, link) ->
                 paths.put(id, link.distance.plus(link.vitals.commit().multipliedBy(2))));

@@ -1,4 +1,4 @@
-package dev.carabiner.internal.consensus.voters;
+package dev.carabiner.internal.consensus.leader;
 
 import java.time.Duration;
 import java.util.Comparator;

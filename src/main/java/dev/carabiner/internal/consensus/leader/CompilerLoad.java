@@ -1,4 +1,4 @@
-package dev.carabiner.internal.consensus.voters;
+package dev.carabiner.internal.consensus.leader;
 
 import dev.carabiner.internal.ports.Ticker;
 import java.time.Duration;

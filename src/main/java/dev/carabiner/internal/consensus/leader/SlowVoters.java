@@ -1,10 +1,12 @@
-package dev.carabiner.internal.consensus.voters;
+package dev.carabiner.internal.consensus.leader;
 
 import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.packets.PacketSender;
 import dev.carabiner.internal.consensus.packets.Vitals;
 import dev.carabiner.internal.consensus.packets.VotingStatus;
 import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.voters.MemberLiveness;
+import dev.carabiner.internal.consensus.voters.PeerConnections;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,5 +1,6 @@
-package dev.carabiner.internal.consensus.voters;
+package dev.carabiner.internal.consensus.leader;
 
+import dev.carabiner.internal.consensus.voters.MemberLiveness;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

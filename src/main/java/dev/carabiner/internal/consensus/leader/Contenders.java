@@ -1,18 +1,16 @@
-package dev.carabiner.internal.consensus.group;
+package dev.carabiner.internal.consensus.leader;
 
+import dev.carabiner.internal.consensus.leader.Succession.Contender;
+import dev.carabiner.internal.consensus.leader.Succession.Health;
 import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.packets.PacketSender;
 import dev.carabiner.internal.consensus.packets.Vitals;
 import dev.carabiner.internal.consensus.packets.VotingStatus;
 import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
 import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.storage.GenerationTracker;
 import dev.carabiner.internal.consensus.voters.OtherMembers;
-import dev.carabiner.internal.consensus.voters.OwnHealth;
 import dev.carabiner.internal.consensus.voters.PeerConnections;
-import dev.carabiner.internal.consensus.voters.RoundTrips;
-import dev.carabiner.internal.consensus.voters.Succession;
-import dev.carabiner.internal.consensus.voters.Succession.Contender;
-import dev.carabiner.internal.consensus.voters.Succession.Health;
 import dev.carabiner.internal.ports.Distances;
 import dev.carabiner.internal.ports.Ticker;
 import java.time.Duration;
@@ -47,6 +45,7 @@ public final class Contenders {
     private final PacketSender sender;
     private final Ticker ticker;
     private final OwnHealth health;
+    private final SlowVoters slowVoters;
     private final RoundTrips trips;
     private final long startedNanos;
 
@@ -75,14 +74,15 @@ public final class Contenders {
         this.sender = sender;
         this.ticker = environment.ticker();
         this.health = new OwnHealth(environment.timers(), ticker, environment.storage());
+        this.slowVoters = new SlowVoters(self, peers, sender);
         this.trips = new RoundTrips(self);
         this.startedNanos = ticker.nanoTime();
     }
 
     /** Reports and probes, as far as the format of the cluster allows. */
     public void tick(Optional<Generation> generation, Optional<String> leader, int format) {
-        others.slowVoters().tick(health.lag(), format, ticker.nanoTime());
-        if (!others.slowVoters().isStarved(self)) {
+        slowVoters.tick(health.lag(), format, ticker.nanoTime());
+        if (!slowVoters.isStarved(self)) {
             stayUntil = Duration.ZERO;
         }
         if (generation.isEmpty() || format < Vitals.FIRST_FORMAT) {
@@ -115,9 +115,9 @@ public final class Contenders {
     /** Handles a packet about health or distance. Returns false for any other. */
     public boolean receive(String from, Packet packet) {
         if (packet instanceof Packet.DiskLag lag) {
-            others.slowVoters().onReport(from, lag, ticker.nanoTime());
+            slowVoters.onReport(from, lag, ticker.nanoTime());
         } else if (packet instanceof Packet.Lag lag) {
-            others.slowVoters().onReport(from, lag, ticker.nanoTime());
+            slowVoters.onReport(from, lag, ticker.nanoTime());
         } else if (packet instanceof Packet.Probe probe) {
             own.ifPresent(vitals -> sender.send(from, new Packet.ProbeReply(probe.sentNanos(), vitals)));
         } else if (packet instanceof Packet.ProbeReply reply) {
@@ -129,14 +129,24 @@ public final class Contenders {
         return true;
     }
 
-    public void onAnnouncement(String from, Packet.Announcement announcement) {
+    public void onAnnouncement(
+            String from, Packet.Announcement announcement, GenerationTracker generations, long nowNanos) {
         announcements.put(from, announcement);
+        Generation announced = announcement.generation();
+        if (generations.isPresent(announced) && announced.voters().contains(from)) {
+            slowVoters.onAnnouncement(from, announcement, others.liveness().reachableCount(), nowNanos);
+        }
     }
 
     public void onDisconnected(String id) {
         announcements.remove(id);
+        slowVoters.onDisconnected(id);
         trips.onDisconnected(id);
         stayUntil = Duration.ZERO;
+    }
+
+    public SlowVoters slowVoters() {
+        return slowVoters;
     }
 
     public Distances distances() {
@@ -164,12 +174,12 @@ public final class Contenders {
     }
 
     /** Returns those of these voters that could lead now. */
-    List<Contender> among(List<String> voters) {
+    public List<Contender> among(List<String> voters) {
         return voters.stream().flatMap(id -> contender(id).stream()).toList();
     }
 
     /** Whether a voter should lead instead of this member, for its priority or its distance. */
-    boolean isPreferred(String voter, Generation present) {
+    public boolean isPreferred(String voter, Generation present) {
         List<Contender> all = among(present.voters());
         // The leader's best round trip stands against the voter's median, so jitter is no gain.
         Optional<Contender> leader = contender(self)
@@ -186,7 +196,7 @@ public final class Contenders {
      * <p>The same holds while this member compiles the code for a new load. Its successor would have
      * to compile it too, and to claim the shards besides.
      */
-    boolean areAllStarved(Generation present) {
+    public boolean areAllStarved(Generation present) {
         long gaveWay = present.members()
                 .flatMap(id -> vitalsOf(id).stream())
                 .filter(Vitals::wasStarved)
@@ -199,15 +209,15 @@ public final class Contenders {
                 || (gaveWay > 0 && age().compareTo(WARM_UP) < 0);
     }
 
-    void onGaveWay() {
+    public void onGaveWay() {
         led = Optional.empty();
-        wasStarved = others.slowVoters().isStarved(self);
+        wasStarved = slowVoters.isStarved(self);
         boolean isFirst = penalty.isZero() || age().minus(penaltyEnd).compareTo(PENALTY_LIMIT) > 0;
         penalty = isFirst ? FIRST_PENALTY : Collections.min(List.of(penalty.multipliedBy(2), PENALTY_LIMIT));
         penaltyEnd = age().plus(penalty);
     }
 
-    void onStopping() {
+    public void onStopping() {
         stopping = true;
     }
 
@@ -230,7 +240,7 @@ public final class Contenders {
     }
 
     private Health healthOf(String id, Vitals vitals) {
-        return others.slowVoters().isLate(id) ? Health.LATE : vitals.gaveWay() ? Health.GAVE_WAY : Health.HEALTHY;
+        return slowVoters.isLate(id) ? Health.LATE : vitals.gaveWay() ? Health.GAVE_WAY : Health.HEALTHY;
     }
 
     private Optional<Vitals> vitalsOf(String id) {

@@ -1,4 +1,4 @@
-package dev.carabiner.internal.consensus.voters;
+package dev.carabiner.internal.consensus.leader;
 
 import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.storage.Storage;
@@ -14,7 +14,7 @@ import java.util.stream.LongStream;
  * <p>A loop that is late because it works all the time is not starved. Its load would follow the
  * lead to any other member.
  */
-public final class OwnHealth {
+final class OwnHealth {
     private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(100);
     private static final Duration LATE_LIMIT = Duration.ofMillis(100);
 
@@ -45,7 +45,7 @@ public final class OwnHealth {
     private Duration recoveryDelay = RECOVERY_DELAY;
     private Timers.Timer next = () -> {};
 
-    public OwnHealth(Timers timers, Ticker ticker, Storage storage) {
+    OwnHealth(Timers timers, Ticker ticker, Storage storage) {
         this.timers = timers;
         this.ticker = ticker;
         this.storage = storage;
@@ -54,7 +54,7 @@ public final class OwnHealth {
         measure();
     }
 
-    public Packet.Lag lag() {
+    Packet.Lag lag() {
         return new Packet.Lag(storage.lag(), Duration.ofNanos(lagNanos), hasRecovered());
     }
 
@@ -63,16 +63,16 @@ public final class OwnHealth {
     }
 
     /** Returns the longest delay of the last seconds, whatever its cause. */
-    public Duration stall() {
+    Duration stall() {
         return Duration.ofNanos(LongStream.of(stallNanos).max().orElseThrow());
     }
 
     /** Whether the JIT compilers may explain a lag of this member, whose disk is not slow. */
-    public boolean isBusyCompiling() {
+    boolean isBusyCompiling() {
         return compilers.isHigh() && storage.lag().compareTo(SlowVoters.SLOW_LIMIT) < 0;
     }
 
-    public void close() {
+    void close() {
         next.cancel();
     }
 

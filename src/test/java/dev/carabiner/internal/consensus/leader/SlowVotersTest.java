@@ -1,4 +1,4 @@
-package dev.carabiner.internal.consensus.voters;
+package dev.carabiner.internal.consensus.leader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,6 +6,8 @@ import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.packets.Vitals;
 import dev.carabiner.internal.consensus.packets.VotingStatus;
 import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.voters.MemberLiveness;
+import dev.carabiner.internal.consensus.voters.OpenContacts;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
