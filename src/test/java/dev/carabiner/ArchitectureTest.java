@@ -356,6 +356,8 @@ final class ArchitectureTest {
     static final ArchRule THE_RULES_KNOW_NO_CLOCK_THREAD_NETWORK_LOG_OR_CHANCE = noClasses()
             .that()
             .resideInAnyPackage(ROOT + ".ring", ROOT + ".internal.lock.rules", ROOT + ".internal.values")
+            .or()
+            .haveFullyQualifiedName(CONSENSUS + ".leader.LeaderRules")
             .should()
             .dependOnClassesThat(resideInAnyPackage(
                             "io.vertx..",

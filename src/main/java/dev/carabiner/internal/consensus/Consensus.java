@@ -18,6 +18,7 @@ import dev.carabiner.internal.consensus.group.Resumption;
 import dev.carabiner.internal.consensus.group.RivalCheck;
 import dev.carabiner.internal.consensus.group.StateTransfer;
 import dev.carabiner.internal.consensus.leader.Contenders;
+import dev.carabiner.internal.consensus.leader.LeaderChanges;
 import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.packets.PacketCodec;
 import dev.carabiner.internal.consensus.packets.VotingStatus;
@@ -75,6 +76,7 @@ public final class Consensus {
     private final GenerationPolicy policy;
     private final Joining joining;
     private final LeaderDuties duties;
+    private final LeaderChanges leaderChanges;
     private final Contenders contenders;
     private final StateTransfer transfer;
     private final TokenFloor floor;
@@ -130,8 +132,9 @@ public final class Consensus {
         this.policy = new GenerationPolicy(
                 self, plan, peers, storage, generations, others, joining, quorum, rival, this::send, transitions);
         this.contenders = new Contenders(self, peers, others, environment, this::send);
+        this.leaderChanges = new LeaderChanges(self, others.liveness(), contenders, operations);
         this.duties = new LeaderDuties(
-                self, plan, others, new AbsentVoters(plan, others), operations, contenders, this::send);
+                self, plan, others, new AbsentVoters(plan, others), operations, leaderChanges, this::send);
         this.transfer = new StateTransfer(generations, environment, this::send);
         this.floor = new TokenFloor(operations, environment.tokens(), environment.ticker());
         this.resumption = new Resumption(plan, environment, floor);
@@ -393,7 +396,7 @@ public final class Consensus {
             seat.ifPresent(ownSeat -> ownSeat.onLeaderGone(from));
         }
         if (fromVoter && isLeader()) {
-            duties.onAnnouncement(seat.orElseThrow(), from, announcement, now);
+            leaderChanges.onAnnouncement(seat.orElseThrow(), from, announcement, now);
         } else if (fromVoter && seat.isEmpty() && !announcement.leader().isEmpty()) {
             announcedLeader = Optional.of(announcement.leader());
             leaderSeenNanos = now;
@@ -506,7 +509,7 @@ public final class Consensus {
      */
     public void prepareToLeave() {
         if (departure.prepare()) {
-            duties.onStopping(seat);
+            leaderChanges.onStopping(seat);
             announce();
         }
     }

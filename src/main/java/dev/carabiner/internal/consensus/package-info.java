@@ -25,7 +25,7 @@
  *       all members, who retry their refused operations ({@code PendingOperations}). Later it
  *       replaces the failed voter by a seal ({@code VoterSelection}).
  *   <li><b>It hands over,</b> because it shuts down or another voter is better placed
- *       ({@code LeaderDuties}). It commits a seal, which may name a preferred leader. Each voter
+ *       ({@code LeaderRules}). It commits a seal, which may name a preferred leader. Each voter
  *       applies the seal and takes a new seat, and the preferred leader stands for election first.
  * </ul>
  *

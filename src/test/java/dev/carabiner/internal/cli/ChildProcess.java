@@ -34,7 +34,7 @@ public final class ChildProcess implements AutoCloseable {
      */
     private static final Pattern OF_A_BUSY_MACHINE = Pattern.compile(
             "\\S+ WARN  (BlockedThreadChecker: |ClusterHeartbeatManager: |MigrationManagerImpl: .* Migration failed: "
-                    + "|LeaderDuties: .* lacks processor time"
+                    + "|\\w+: registers: .* lacks processor time"
                     + "|.* startup is (not )?completed).*|\\S+ INFO  RestartingMember: still not ready after .*");
 
     private static final Pattern TAKEN_PORT = Pattern.compile("carabiner: \\S+: (\\d+) .*\\(expected: a free port.*");

@@ -60,12 +60,15 @@ final class GroupMutants {
                     "a leader stays out of a member's reach",
                     "The voter that hears most members leads.",
                     failing("LeadershipTest#leader_thatOneMemberCannotReach_givesWayToAVoterThatAllReach"),
-                    edit("Consensus", "duties.onAnnouncement(seat.orElseThrow(), from, announcement, now);", "")),
+                    edit(
+                            "Consensus",
+                            "leaderChanges.onAnnouncement(seat.orElseThrow(), from, announcement, now);",
+                            "")),
             Mutant.of(
                     "a leader gives way at once",
                     "Voters miss a dead member at different times.",
                     failing("LeadershipTest#leader_thatMissesADeadMemberFirst_stays"),
-                    edit("LeaderPlacement", ">= delay.toNanos()", ">= 0")),
+                    edit("LeaderRules", "&& advantage.get().lasted().compareTo(delay) >= 0", "")),
             Mutant.of(
                     "the time-out ignores stalls",
                     "A machine that stalls costs no election.",

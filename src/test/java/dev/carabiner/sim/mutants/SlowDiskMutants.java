@@ -16,7 +16,7 @@ final class SlowDiskMutants {
                     "a slow leader stays",
                     "Every commit waits for the leader's disk.",
                     failing(GIVES_WAY),
-                    edit("LeaderDuties", "seat.stepDown();", "")),
+                    edit("LeaderChanges", "leading.stepDown();", "")),
             Mutant.of(
                     "followers time out on a leader that has stepped down",
                     "The cluster would be without a leader for a stretched timeout.",

@@ -1,10 +1,7 @@
 package dev.carabiner.internal.consensus.group;
 
 import dev.carabiner.internal.consensus.calls.PendingOperations;
-import dev.carabiner.internal.consensus.leader.Contenders;
-import dev.carabiner.internal.consensus.leader.LeaderPlacement;
-import dev.carabiner.internal.consensus.leader.Succession;
-import dev.carabiner.internal.consensus.packets.Packet;
+import dev.carabiner.internal.consensus.leader.LeaderChanges;
 import dev.carabiner.internal.consensus.packets.PacketSender;
 import dev.carabiner.internal.consensus.packets.VotingStatus;
 import dev.carabiner.internal.consensus.seat.Seat;
@@ -16,9 +13,6 @@ import dev.carabiner.internal.consensus.voters.LivenessCheck;
 import dev.carabiner.internal.consensus.voters.OtherMembers;
 import dev.carabiner.internal.consensus.voters.VoterPlan;
 import dev.carabiner.internal.consensus.voters.VoterSelection;
-import dev.carabiner.internal.ports.RingView;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -27,26 +21,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The leader's periodic work. It seals the generation to replace voters, to hand over the
- * leadership, or to compact a quiet log. It steps down if it is slow, and drops the counter
- * sessions of members that are gone.
+ * The leader's periodic work. It seals the generation to replace voters or to compact a quiet log,
+ * and drops the counter sessions of members that are gone. It leaves the question of who leads to
+ * {@link LeaderChanges}.
  */
 public final class LeaderDuties {
-    private static final Logger LOG = System.getLogger(LeaderDuties.class.getName());
-
     /** How often the leader drops the counter sessions of members that are gone. */
     private static final Duration SESSION_CLEANUP_INTERVAL = Duration.ofMinutes(1);
 
     private static final int SESSIONS_LIMIT = 1_000;
-
-    /** How long a voter must reach more members: longer than two can disagree about a dead one. */
-    private static final Duration REACH_DELAY = Duration.ofSeconds(2);
-
-    /** How long a voter must be healthy, and better by priority or distance. */
-    private static final Duration PREFERENCE_DELAY = Duration.ofSeconds(10);
-
-    /** Below this round trip, a large table takes longer to claim than a handover spends on the network. */
-    private static final Duration NEAR_LIMIT = Duration.ofMillis(50);
 
     private final String self;
     private final VoterPlan plan;
@@ -54,9 +37,7 @@ public final class LeaderDuties {
     private final PendingOperations operations;
     private final AbsentVoters absent;
     private final LivenessCheck livenessCheck;
-    private final Contenders contenders;
-    private final LeaderPlacement byReach = new LeaderPlacement(REACH_DELAY);
-    private final LeaderPlacement byPreference = new LeaderPlacement(PREFERENCE_DELAY);
+    private final LeaderChanges leaderChanges;
     private QuietLog quiet = new QuietLog(0);
     private long cleanedNanos;
 
@@ -66,9 +47,9 @@ public final class LeaderDuties {
             OtherMembers others,
             AbsentVoters absent,
             PendingOperations operations,
-            Contenders contenders,
+            LeaderChanges leaderChanges,
             PacketSender sender) {
-        this.contenders = contenders;
+        this.leaderChanges = leaderChanges;
         this.self = self;
         this.plan = plan;
         this.others = others;
@@ -90,19 +71,10 @@ public final class LeaderDuties {
     }
 
     private void lead(Seat seat, long nowNanos) {
-        Generation present = seat.generation();
-        boolean starved = contenders.slowVoters().isStarved(self);
-        if (!(starved && contenders.areAllStarved(present))
-                && contenders.slowVoters().shouldStepDown(present, nowNanos)) {
-            LOG.log(
-                    Level.WARNING,
-                    starved
-                            ? "registers: this member gives up the lead, because it lacks processor time"
-                            : "registers: this member gives up the lead, because its disk is slow");
-            contenders.onGaveWay();
-            seat.stepDown();
+        if (leaderChanges.stepDownIfSlow(seat, nowNanos)) {
             return;
         }
+        Generation present = seat.generation();
         livenessCheck.expire(nowNanos).forEach(id -> others.liveness().onPingMissed(id, nowNanos));
         List<VoterSelection.Candidate> members = others.candidates(nowNanos);
         boolean stops = others.liveness().votingStatusOf(self) == VotingStatus.STOPPING;
@@ -112,7 +84,7 @@ public final class LeaderDuties {
                                 || absent.isOutdated(seat.registers())))
                 .filter(voters -> livenessCheck.isComplete(reachableOthers(voters), nowNanos))
                 .ifPresent(voters -> {
-                    String preferredLeader = preferredLeader(seat, voters, stops);
+                    String preferredLeader = leaderChanges.preferredLeader(seat, voters);
                     var unused = operations.once(absent.seal(present, seat.registers(), voters, preferredLeader));
                 });
         if (quiet.shouldCompact(seat.logBytes(), seat.registers()::bytes, nowNanos)
@@ -132,24 +104,6 @@ public final class LeaderDuties {
         return VoterSelection.next(present, members, out, plan);
     }
 
-    private String preferredLeader(Seat leading, List<String> voters, boolean stops) {
-        if (voters.contains(self)) {
-            return stops ? successor(voters) : self;
-        }
-        // Any other leader that leaves has already looked for a successor, in onStopping.
-        return leadsToTheEnd(leading)
-                ? successor(voters.stream().filter(leading::isUpToDate).toList())
-                : "";
-    }
-
-    private String successor(List<String> voters) {
-        return contenders.order(voters).stream()
-                .filter(id ->
-                        isReachable(id) && !others.liveness().votingStatusOf(id).isShuttingDown())
-                .findFirst()
-                .orElse("");
-    }
-
     /** Whether a member may leave now: it has no seat, or it stops and a quorum stays. */
     public boolean allowsLeave(String member, Optional<Seat> seat, long nowNanos) {
         Optional<Generation> votesIn =
@@ -164,52 +118,6 @@ public final class LeaderDuties {
         return others.liveness().votingStatusOf(member) == VotingStatus.STOPPING
                 && VoterSelection.quorumStays(votesIn.get(), members)
                 && nextVoters(votesIn.get(), members).isEmpty();
-    }
-
-    /**
-     * Hands the lead to a voter that is better placed. Reach comes first: a member that does not
-     * reach the leader cannot use the registers, even if it reaches all others.
-     */
-    public void onAnnouncement(Seat leading, String voter, Packet.Announcement announcement, long nowNanos) {
-        boolean follows = announcement.votingStatus() == VotingStatus.ELIGIBLE && !announcement.unseated();
-        boolean reachesMore =
-                follows && announcement.reachableCount() > others.liveness().reachableCount();
-        boolean isPreferred = contenders.isPreferred(voter, leading.generation());
-        if (byReach.shouldLead(voter, reachesMore, nowNanos)
-                || byPreference.shouldLead(voter, isPreferred && leading.isUpToDate(voter), nowNanos)) {
-            handOver(leading, voter);
-        }
-    }
-
-    /**
-     * Hands the lead over as the first step of a shutdown, so that the shards move once, to the new
-     * leader. The exception is {@link #leadsToTheEnd}.
-     */
-    public void onStopping(Optional<Seat> seat) {
-        contenders.onStopping();
-        seat.filter(Seat::isLeader).ifPresent(leading -> {
-            List<String> rest = leading.generation()
-                    .members()
-                    .filter(id -> !id.equals(self) && leading.isUpToDate(id))
-                    .toList();
-            List<String> successors = Succession.order(contenders.among(rest));
-            if (successors.size() >= leading.generation().majority() && !leadsToTheEnd(leading)) {
-                handOver(leading, successors.get(0));
-            }
-        });
-    }
-
-    /**
-     * The shards of a large table do not follow the lead, and a successor that is busy with claiming them
-     * would delay every commit. But to move shards and lead one after the other takes more round trips.
-     */
-    private boolean leadsToTheEnd(Seat leading) {
-        return leading.registers().bytes() >= RingView.LARGE_TABLE_BYTES
-                && contenders.toQuorum().compareTo(NEAR_LIMIT) < 0;
-    }
-
-    private void handOver(Seat leading, String successor) {
-        var unused = operations.once(new Operation.Seal(leading.generation().voters(), successor));
     }
 
     /** Handles a pong. A seal may have waited for it. */

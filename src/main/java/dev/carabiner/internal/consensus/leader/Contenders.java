@@ -33,12 +33,6 @@ public final class Contenders {
 
     private static final Duration PENALTY_LIMIT = Duration.ofMinutes(64);
 
-    /** For how long the compilers of a new JVM can starve its event loop. */
-    private static final Duration WARM_UP = Duration.ofMinutes(1);
-
-    /** For how long a starved leader stays if all voters were starved in turn. Only a try shows whether one has recovered. */
-    private static final Duration STAY_PERIOD = Duration.ofMinutes(10);
-
     private final String self;
     private final PeerConnections peers;
     private final OtherMembers others;
@@ -59,7 +53,7 @@ public final class Contenders {
     private Duration penaltyEnd = Duration.ZERO;
     private boolean stopping;
     private boolean wasStarved;
-    private Duration stayUntil = Duration.ZERO;
+    private Optional<Duration> allGaveWayAt = Optional.empty();
     private Optional<Generation> led = Optional.empty();
 
     public Contenders(
@@ -83,7 +77,7 @@ public final class Contenders {
     public void tick(Optional<Generation> generation, Optional<String> leader, int format) {
         slowVoters.tick(health.lag(), format, ticker.nanoTime());
         if (!slowVoters.isStarved(self)) {
-            stayUntil = Duration.ZERO;
+            allGaveWayAt = Optional.empty();
         }
         if (generation.isEmpty() || format < Vitals.FIRST_FORMAT) {
             own = Optional.empty();
@@ -142,7 +136,7 @@ public final class Contenders {
         announcements.remove(id);
         slowVoters.onDisconnected(id);
         trips.onDisconnected(id);
-        stayUntil = Duration.ZERO;
+        allGaveWayAt = Optional.empty();
     }
 
     public SlowVoters slowVoters() {
@@ -174,12 +168,12 @@ public final class Contenders {
     }
 
     /** Returns those of these voters that could lead now. */
-    public List<Contender> among(List<String> voters) {
+    List<Contender> among(List<String> voters) {
         return voters.stream().flatMap(id -> contender(id).stream()).toList();
     }
 
     /** Whether a voter should lead instead of this member, for its priority or its distance. */
-    public boolean isPreferred(String voter, Generation present) {
+    boolean isPreferred(String voter, Generation present) {
         List<Contender> all = among(present.voters());
         // The leader's best round trip stands against the voter's median, so jitter is no gain.
         Optional<Contender> leader = contender(self)
@@ -189,27 +183,23 @@ public final class Contenders {
                         leader.orElseThrow(), contender(voter).orElseThrow(), all);
     }
 
-    /**
-     * Whether any leader would be starved: each voter has given way already, or one has while this
-     * member is still warming up. The former ends early if this member recovers, or another restarts.
-     *
-     * <p>The same holds while this member compiles the code for a new load. Its successor would have
-     * to compile it too, and to claim the shards besides.
-     */
-    public boolean areAllStarved(Generation present) {
-        long gaveWay = present.members()
-                .flatMap(id -> vitalsOf(id).stream())
-                .filter(Vitals::wasStarved)
-                .count();
-        if (gaveWay == present.members().count()) {
-            stayUntil = age().plus(STAY_PERIOD);
+    /** Lets a starved leader remember that each voter has given way, beyond the ends of their penalties. */
+    void recordStarvation(Generation present) {
+        if (slowVoters.isStarved(self) && present.members().allMatch(this::gaveWayStarved)) {
+            allGaveWayAt = Optional.of(age());
         }
-        return health.isBusyCompiling()
-                || age().compareTo(stayUntil) < 0
-                || (gaveWay > 0 && age().compareTo(WARM_UP) < 0);
     }
 
-    public void onGaveWay() {
+    Occasion.Starvation starvation(Generation present) {
+        Duration uptime = age();
+        return new Occasion.Starvation(
+                health.isBusyCompiling(),
+                allGaveWayAt.map(uptime::minus),
+                present.members().anyMatch(this::gaveWayStarved),
+                uptime);
+    }
+
+    void onGaveWay() {
         led = Optional.empty();
         wasStarved = slowVoters.isStarved(self);
         boolean isFirst = penalty.isZero() || age().minus(penaltyEnd).compareTo(PENALTY_LIMIT) > 0;
@@ -217,7 +207,7 @@ public final class Contenders {
         penaltyEnd = age().plus(penalty);
     }
 
-    public void onStopping() {
+    void onStopping() {
         stopping = true;
     }
 
@@ -241,6 +231,10 @@ public final class Contenders {
 
     private Health healthOf(String id, Vitals vitals) {
         return slowVoters.isLate(id) ? Health.LATE : vitals.gaveWay() ? Health.GAVE_WAY : Health.HEALTHY;
+    }
+
+    private boolean gaveWayStarved(String id) {
+        return vitalsOf(id).filter(Vitals::wasStarved).isPresent();
     }
 
     private Optional<Vitals> vitalsOf(String id) {

@@ -1,5 +1,7 @@
 package dev.carabiner.internal.consensus.leader;
 
+import dev.carabiner.internal.consensus.leader.Occasion.Bottleneck;
+import dev.carabiner.internal.consensus.leader.Occasion.Fitness;
 import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.packets.PacketSender;
 import dev.carabiner.internal.consensus.packets.Vitals;
@@ -10,11 +12,11 @@ import dev.carabiner.internal.consensus.voters.PeerConnections;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.OptionalLong;
+import java.util.Optional;
 
 /**
- * Tracks whose disks or processors are slow, and decides when a leader steps down for its own. Each
- * member reports its lags ({@link OwnHealth}) to the others, unless it is healthy.
+ * Tracks whose disks or processors are slow. Each member reports its lags ({@link OwnHealth}) to
+ * the others, unless it is healthy.
  *
  * <p>Every commit waits for the leader, but for only the faster of the followers. So a slow
  * follower is merely named. A slow leader steps down if the healthy voters are a quorum without it.
@@ -37,7 +39,7 @@ public final class SlowVoters {
     /** When each voter last announced that it could take over from this member. */
     private final Map<String, Long> successorNanos = new HashMap<>();
 
-    private OptionalLong steppedDownNanos = OptionalLong.empty();
+    private Optional<Long> steppedDownNanos = Optional.empty();
 
     private record Report(Packet.Lag lag, long receivedNanos) {}
 
@@ -48,7 +50,7 @@ public final class SlowVoters {
     }
 
     /** Reports the lags of this member, and drops what others have stopped repeating. */
-    public void tick(Packet.Lag own, int format, long nowNanos) {
+    void tick(Packet.Lag own, int format, long nowNanos) {
         boolean diskOnly = format < Vitals.FIRST_FORMAT;
         Packet.Lag lag = diskOnly ? ofDisk(own.disk()) : own;
         long silence = MemberLiveness.SILENCE_TIMEOUT.toNanos();
@@ -60,15 +62,15 @@ public final class SlowVoters {
             peers.connected().forEach(id -> sender.send(id, report));
         }
         if (!isLate(self)) {
-            steppedDownNanos = OptionalLong.empty();
+            steppedDownNanos = Optional.empty();
         }
     }
 
-    public void onReport(String id, Packet.DiskLag report, long nowNanos) {
+    void onReport(String id, Packet.DiskLag report, long nowNanos) {
         onReport(id, ofDisk(Duration.ofMillis(report.millis())), nowNanos);
     }
 
-    public void onReport(String id, Packet.Lag report, long nowNanos) {
+    void onReport(String id, Packet.Lag report, long nowNanos) {
         reports.put(id, new Report(report, nowNanos));
     }
 
@@ -80,7 +82,7 @@ public final class SlowVoters {
      * Records another member's announcement of the present generation.
      *
      * @param reachableCount how many members this one reaches. A successor that reaches fewer would
-     *     hand the lead back: see {@link LeaderPlacement}
+     *     hand the lead back: see {@link LeaderRules#comparison}
      */
     void onAnnouncement(String id, Packet.Announcement announcement, int reachableCount, long nowNanos) {
         if (announcement.votingStatus() == VotingStatus.ELIGIBLE
@@ -112,25 +114,31 @@ public final class SlowVoters {
     }
 
     /** Whether a member is not healthy, and has not recovered either. */
-    public boolean isLate(String id) {
+    boolean isLate(String id) {
         Report report = reports.get(id);
         return report != null && !report.lag().recovered();
     }
 
-    /**
-     * Returns whether this member, which leads, should step down now. If it is elected again all the
-     * same, it serves for a while before it tries once more.
-     */
-    public boolean shouldStepDown(Generation present, long nowNanos) {
-        boolean stepsDown = (isSlow(self) || isStarved(self))
-                && isLate(self)
-                && present.members().filter(this::isHealthySuccessor).count() >= present.majority()
-                && steppedDownNanos.stream()
-                        .allMatch(last -> nowNanos - last >= LeaderPlacement.HANDOVER_INTERVAL.toNanos());
-        if (stepsDown) {
-            steppedDownNanos = OptionalLong.of(nowNanos);
+    /** Returns how this member, which leads, and its followers keep up. */
+    Fitness fitness(Generation present, long nowNanos) {
+        return new Fitness(
+                ownBottleneck(),
+                present.members().filter(this::isHealthySuccessor).count() >= present.majority(),
+                steppedDownNanos.map(last -> Duration.ofNanos(nowNanos - last)));
+    }
+
+    void onSteppedDown(long nowNanos) {
+        steppedDownNanos = Optional.of(nowNanos);
+    }
+
+    private Bottleneck ownBottleneck() {
+        if (!isLate(self)) {
+            return Bottleneck.NONE;
         }
-        return stepsDown;
+        if (isStarved(self)) {
+            return Bottleneck.PROCESSOR;
+        }
+        return isSlow(self) ? Bottleneck.DISK : Bottleneck.NONE;
     }
 
     private boolean isHealthySuccessor(String voter) {

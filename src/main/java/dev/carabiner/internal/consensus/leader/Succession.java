@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 
-/** Decides which voter should lead: by reach, then health, then priority, then distance. Pure. */
-public final class Succession {
+/** Ranks the voters as leaders: by reach, then health, then priority, then distance. Pure. */
+final class Succession {
     /** A smaller difference in distance does not count. */
     private static final Duration LEAST_GAIN = Duration.ofMillis(20);
 
@@ -16,7 +16,7 @@ public final class Succession {
     private Succession() {}
 
     /** From best to worst. */
-    public enum Health {
+    enum Health {
         HEALTHY,
         /** It was slow when it led, and may look healthy only because it is idle. */
         GAVE_WAY,
@@ -24,10 +24,10 @@ public final class Succession {
     }
 
     /** A voter that could lead. Its {@code reach} is how many members it is connected to. */
-    public record Contender(String id, int reach, Health health, int priority, Duration toQuorum) {}
+    record Contender(String id, int reach, Health health, int priority, Duration toQuorum) {}
 
     /** Returns the ids, the best voter first. Equal ones keep their order. */
-    public static List<String> order(List<Contender> voters) {
+    static List<String> order(List<Contender> voters) {
         // Only clear differences count, so that all voters find the same order.
         Comparator<Contender> nearestFirst = Comparator.comparingLong(voter ->
                 voters.stream().filter(other -> isClearlyNearer(other, voter)).count());
@@ -38,7 +38,7 @@ public final class Succession {
     }
 
     /** Whether a voter's priority or distance is worth a change of leader, and no other one's is worth a second change. */
-    public static boolean shouldReplace(Contender leader, Contender voter, List<Contender> followers) {
+    static boolean shouldReplace(Contender leader, Contender voter, List<Contender> followers) {
         return isClearlyBetter(voter, leader) && followers.stream().noneMatch(other -> isClearlyBetter(other, voter));
     }
 

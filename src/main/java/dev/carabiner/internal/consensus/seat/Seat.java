@@ -432,7 +432,7 @@ public final class Seat {
     }
 
     private void updateDiskTimeout() {
-        // SlowVoters decides whether a leader with a late disk stays. A timeout must not forestall that.
+        // LeaderRules decides whether a leader with a late disk stays. A timeout must not forestall that.
         boolean late = isLeader() && !storage.lag().isZero();
         Duration sync = late ? SYNC_TIME_LIMIT : Collections.min(List.of(storage.syncTime(), SYNC_TIME_LIMIT));
         // The first election of a generation also waits for the new file of each voter.

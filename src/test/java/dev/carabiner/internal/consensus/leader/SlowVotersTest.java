@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class SlowVotersTest {
@@ -53,7 +54,13 @@ class SlowVotersTest {
 
     private boolean stepsDown(Generation generation, Duration lag) {
         voters.tick(new Packet.Lag(lag, Duration.ZERO, false), format, nowNanos);
-        return voters.shouldStepDown(generation, nowNanos);
+        return stepsDown(generation);
+    }
+
+    private boolean stepsDown(Generation generation) {
+        var noSigns = new Occasion.Starvation(false, Optional.empty(), false, Duration.ZERO);
+        var tick = new Occasion.Tick(voters.fitness(generation, nowNanos), noSigns);
+        return LeaderRules.decide(tick).action() == LeaderDecision.Action.STEP_DOWN;
     }
 
     @Test
@@ -103,9 +110,10 @@ class SlowVotersTest {
     void leader_thatIsElectedAgain_servesForAWhile() {
         follow("b", "c");
         assertThat(stepsDown(THREE, SLOW)).isTrue();
+        voters.onSteppedDown(nowNanos);
         assertThat(stepsDown(THREE, SLOW)).isFalse();
 
-        nowNanos += LeaderPlacement.HANDOVER_INTERVAL.toNanos();
+        nowNanos += LeaderRules.HANDOVER_INTERVAL.toNanos();
         follow("b", "c");
         assertThat(stepsDown(THREE, SLOW)).isTrue();
     }
@@ -124,11 +132,11 @@ class SlowVotersTest {
         follow("b", "c");
 
         voters.tick(starved, Vitals.FIRST_FORMAT - 1, nowNanos);
-        assertThat(voters.shouldStepDown(THREE, nowNanos)).isFalse();
+        assertThat(stepsDown(THREE)).isFalse();
         assertThat(sentTo).isEmpty();
 
         voters.tick(starved, Vitals.FIRST_FORMAT, nowNanos);
-        assertThat(voters.shouldStepDown(THREE, nowNanos)).isTrue();
+        assertThat(stepsDown(THREE)).isTrue();
     }
 
     @Test
