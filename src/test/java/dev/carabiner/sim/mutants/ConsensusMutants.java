@@ -88,12 +88,15 @@ final class ConsensusMutants {
             Mutant.of(
                     "a follower that missed its leader once elects no other",
                     "After two time-outs, MicroRaft is taken to the next term.",
-                    edit(SEAT, "if (isLeaderSilent() && node", "if (false && node")),
+                    edit(SEAT, "if (timing.isLeaderSilent() && node", "if (false && node")),
             Mutant.of(
                     "a leader counts as known after its connection has closed",
                     "Nothing is sent to a leader that is gone, for no answer would come.",
                     failing("SeatTest#leader_whoseConnectionHasClosed_isNamedOnlyOnceItIsHeardAgain"),
-                    edit(SEAT, "leaderContactNanos = clock.elapsedNanos() - LEADER_TIMEOUT.toNanos();", "")),
+                    edit(
+                            "ElectionTiming",
+                            "leaderContactNanos = clock.elapsedNanos() - LEADER_TIMEOUT.toNanos();",
+                            "")),
             Mutant.of(
                     "a refusal does not teach its term",
                     "A voter learns of a higher term from any other voter.",
@@ -103,7 +106,7 @@ final class ConsensusMutants {
                     "one voter alone ends a term",
                     "A term ends early only if a majority hears no leader.",
                     failing("SeatTest#refusal_ofAHigherTerm_isLearntOnlyIfAMajorityHearsNoLeader"),
-                    edit(SEAT, "if (selfSilent && silent + 1 >= generation.majority()) {", "if (true) {")),
+                    edit(SEAT, "if (!isLeader() && timing.hasMajorityTimedOut()) {", "if (true) {")),
             Mutant.of(
                     "an unknown outcome is taken for a refusal",
                     "An operation that got into a log may be applied, whatever its leader says.",

@@ -26,7 +26,7 @@ final class JournalMutants {
             Mutant.of(
                     "a repeated acknowledgement does not wait for the disk",
                     "The first one may still be waiting.",
-                    edit(SEAT, "private int contactTerm;", "private int contactTerm; private long told;"),
+                    edit(SEAT, "private int ledTerm;", "private int ledTerm; private long told;"),
                     edit(
                             SEAT,
                             SEND,
@@ -164,8 +164,8 @@ final class JournalMutants {
                     "elections do not wait for slow disks",
                     "Each would end before its votes are synced.",
                     failing(CLUSTER_TEST + "voters_whoseSyncsAllTakeLongerThanAnElection_stillElectALeader"),
-                    edit(SEAT, "BACKOFF_LIMIT = 8", "BACKOFF_LIMIT = 1"),
-                    edit(SEAT, "SYNCS_IN_A_TIMEOUT = 4", "SYNCS_IN_A_TIMEOUT = 0")),
+                    edit("ElectionTiming", "BACKOFF_LIMIT = 8", "BACKOFF_LIMIT = 1"),
+                    edit("ElectionTiming", "SYNCS_IN_A_TIMEOUT = 4", "SYNCS_IN_A_TIMEOUT = 0")),
             Mutant.of(
                     "durable voters hand their seats to any member",
                     "The last one to stop would take the registers with it.",

@@ -31,7 +31,7 @@ final class SlowDiskMutants {
                     "the first election of a generation ignores the new files",
                     "It would time out before its votes are synced.",
                     failing(STAYS),
-                    edit("Seat", "log.lastIndex() == 0 ? 2 * SYNCS_IN_A_TIMEOUT :", "")));
+                    edit("ElectionTiming", "lastLogIndex == 0 ? 2 * SYNCS_IN_A_TIMEOUT :", "")));
 
     private SlowDiskMutants() {}
 }

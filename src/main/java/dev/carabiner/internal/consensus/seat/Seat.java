@@ -9,7 +9,6 @@ import dev.carabiner.internal.consensus.state.OperationCodec;
 import dev.carabiner.internal.consensus.state.OperationResult;
 import dev.carabiner.internal.consensus.state.Registers;
 import dev.carabiner.internal.consensus.storage.SeatState;
-import dev.carabiner.internal.consensus.storage.Storage;
 import dev.carabiner.internal.ports.Timers;
 import io.microraft.RaftNode;
 import io.microraft.RaftRole;
@@ -25,11 +24,7 @@ import io.microraft.model.message.RaftMessage;
 import io.microraft.model.message.VoteRequest;
 import io.microraft.model.message.VoteResponse;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -55,6 +50,9 @@ import java.util.stream.Stream;
  * adopts its term, and drops its unfinished pre-vote. A higher term also deposes a working leader,
  * so the seat does this only if a majority of the voters reports no leader.
  *
+ * <p>{@link ElectionTiming} says when the seat stands for election. A preferred leader stands at
+ * once: its seat hands MicroRaft granted pre-votes in the names of other voters.
+ *
  * <p>A leader's appends do not wait for its disk. Every other Raft message, and every result of an
  * applied entry, waits until the {@code Storage} has synced the state on which it depends.
  */
@@ -63,25 +61,13 @@ public final class Seat {
 
     /** How long a follower waits for its leader, on the {@link SeatClock}, which may run slowly. */
     public static final Duration ELECTION_TIMEOUT = Duration.ofMillis(500);
-    /** How long a leader may be silent before this seat ignores it, even if MicroRaft does not. */
-    private static final Duration LEADER_TIMEOUT = ELECTION_TIMEOUT.multipliedBy(2);
 
-    private static final Duration ELECTION_DELAY = Duration.ofMillis(150);
     /** How many bytes of operations may be in flight. */
     private static final long PENDING_BYTES_LIMIT = 32 << 20;
 
-    /** The largest factor by which failed elections widen the random part of the next timeout. */
-    private static final int BACKOFF_LIMIT = 8;
-
-    /** A response may wait for two syncs of the follower, and then for two of the leader. */
-    private static final int SYNCS_IN_A_TIMEOUT = 4;
-
-    /** The longest sync for which timeouts grow. */
-    private static final Duration SYNC_TIME_LIMIT = Duration.ofSeconds(1);
-
     private final Generation generation;
     private final Voter self;
-    private final SeatClock clock;
+    private final ElectionTiming timing;
     private final SeatExecutor executor;
     private final Timers timers;
     private final boolean parked;
@@ -90,17 +76,8 @@ public final class Seat {
     private final RaftNode node;
     private final RegisterStateMachine stateMachine;
     private final SeatLog log;
-    private final Storage storage;
     private final Replication replication;
-    private final Map<String, Long> noLeaderReportNanos = new HashMap<>();
-    private final Map<String, RaftMessage> delayedPreVotes = new LinkedHashMap<>();
 
-    /** The timeout that this member's disk needs, so that slow syncs alone cause no election. */
-    private Duration diskTimeout = Duration.ZERO;
-
-    private long leaderContactNanos;
-    private long preVoteAfterNanos;
-    private int contactTerm;
     private long pendingBytes;
     private boolean preferred;
     /** Whether this seat has been the leader, and has granted no vote since. */
@@ -122,15 +99,12 @@ public final class Seat {
         LogLimits logLimits = environment.logLimits();
         this.generation = state.generation();
         this.durable = generation.hasDurableVoter();
-        this.contactTerm = state.term();
         this.self = new Voter(self);
         this.parked = parked;
         this.listener = listener;
         this.timers = environment.timers();
-        this.clock = new SeatClock(
-                environment.ticker(), () -> longer(environment.timeout().get(), diskTimeout.plus(roundTrips(3))));
-        this.storage = environment.storage();
-        this.executor = new SeatExecutor(timers, clock);
+        this.timing = new ElectionTiming(state, environment, listener, this::needsLeader);
+        this.executor = new SeatExecutor(timers, timing.clock());
         int voterIndex = generation.voters().indexOf(self);
         this.stateMachine = new RegisterStateMachine(
                 generation,
@@ -150,11 +124,8 @@ public final class Seat {
                 .setExecutor(executor)
                 .setStateMachine(stateMachine)
                 .setStore(log)
-                .setRandom(SeatClock.electionJitter(
-                        environment.random(),
-                        () -> diskTimeout.plus(roundTrips(1)),
-                        () -> durable ? Math.max(1, Math.min(state.term() - contactTerm, BACKOFF_LIMIT)) : 1))
-                .setClock(clock)
+                .setRandom(timing.jitter())
+                .setClock(timing.clock())
                 .setRaftNodeReportListener(report -> {
                     int term = report.getTerm().getTerm();
                     if (report.getRole() != RaftRole.LEADER) {
@@ -184,15 +155,11 @@ public final class Seat {
      */
     public void start(String preferredLeader) {
         recordLeaderContact();
-        updateDiskTimeout();
+        timing.updateDiskTimeout(isLeader(), log.lastIndex());
         preferred = preferredLeader.equals(self.id());
-        preVoteAfterNanos = preferredLeader.isEmpty() || preferred
-                ? 0
-                : HEARTBEAT_INTERVAL
-                        .multipliedBy(2)
-                        .plus(diskTimeout)
-                        .plus(roundTrips(2))
-                        .toNanos();
+        if (!preferred && !preferredLeader.isEmpty()) {
+            timing.yieldToPreferredLeader();
+        }
         var unused = node.start();
         if (preferred && generation.voters().size() > 1) {
             // Grant the pre-votes locally: the seal or the forming has already chosen this voter.
@@ -201,14 +168,6 @@ public final class Seat {
                             generation.toString(), voter, node.getTerm().getTerm() + 1, true)));
         }
         tick();
-    }
-
-    private Duration roundTrips(int count) {
-        return listener.roundTrip().multipliedBy(count);
-    }
-
-    private static Duration longer(Duration one, Duration other) {
-        return one.compareTo(other) >= 0 ? one : other;
     }
 
     private Stream<Voter> others() {
@@ -224,17 +183,16 @@ public final class Seat {
         if (ended || forcingTerm || Generation.isVacant(to) || isBlockedVote(message)) {
             return;
         }
-        if (message instanceof PreVoteRequest && (awaitsFounder() || delaysPreVote(to, message))) {
+        if (message instanceof PreVoteRequest && (awaitsFounder() || timing.tryDelayPreVote(to, message))) {
             return;
         }
         if (message instanceof VoteResponse vote && vote.isGranted()) {
             ledLast = false;
-            yieldToCandidate();
+            timing.yieldToCandidate();
         } else if (message instanceof PreVoteResponse preVote && preVote.isGranted()) {
-            yieldToCandidate();
+            timing.yieldToCandidate();
         } else if (message instanceof PreVoteResponse && !ledLast) {
-            preVoteAfterNanos = 0; // The voter with precedence cannot win here, as with a shorter log.
-            sendDelayedPreVotes();
+            timing.stopYielding(); // The voter with precedence cannot win here, as with a shorter log.
         }
         if (message instanceof AppendEntriesRequest append) {
             replication.offer(to, append);
@@ -261,29 +219,8 @@ public final class Seat {
         return generation.isFirst() && !preferred && stateMachine.lastApplied() == 0 && !mayHaveServed();
     }
 
-    /** Delays a pre-vote while another voter has precedence. Returns whether it did. */
-    private boolean delaysPreVote(String to, RaftMessage message) {
-        Duration left = Duration.ofNanos(preVoteAfterNanos - clock.elapsedNanos());
-        if (left.isNegative() || left.isZero()) {
-            return false;
-        }
-        delayedPreVotes.put(to, message);
-        Timers.Timer unused = timers.after(left, this::sendDelayedPreVotes);
-        return true;
-    }
-
-    private void sendDelayedPreVotes() {
-        if (!ended && leader().isEmpty()) {
-            delayedPreVotes.forEach(listener::send);
-        }
-        delayedPreVotes.clear();
-    }
-
-    /** The candidate needs a round trip for its next step, and a rival would split the vote. */
-    private void yieldToCandidate() {
-        delayedPreVotes.clear();
-        preVoteAfterNanos =
-                Math.max(preVoteAfterNanos, clock.elapsedNanos() + roundTrips(2).toNanos());
+    private boolean needsLeader() {
+        return !ended && leader().isEmpty();
     }
 
     /** Receives a Raft message from another seat of the same generation. */
@@ -363,14 +300,12 @@ public final class Seat {
     }
 
     private void recordLeaderContact() {
-        leaderContactNanos = clock.elapsedNanos();
-        contactTerm = node.getTerm().getTerm();
-        noLeaderReportNanos.clear();
+        timing.onLeaderContact(node.getTerm().getTerm());
     }
 
     /** Records that another voter has received nothing from a leader for an election timeout. */
     public void onNoLeaderReport(String from) {
-        noLeaderReportNanos.put(from, clock.elapsedNanos());
+        timing.onNoLeaderReport(from);
         forgetSilentLeader();
     }
 
@@ -381,7 +316,7 @@ public final class Seat {
     public void stepDown() {
         replication.sendRemainingLog(); // Or the longer log would choose the successor.
         forceTerm(node.getTerm().getTerm() + 1);
-        preVoteAfterNanos = clock.elapsedNanos() + LEADER_TIMEOUT.toNanos();
+        timing.yieldToAll();
     }
 
     /**
@@ -394,13 +329,7 @@ public final class Seat {
         if (!ended && leader().filter(peer::equals).isPresent()) {
             List<String> rest = listener.bestFirst(
                     generation.members().filter(id -> !id.equals(peer)).toList());
-            clock.skip(ELECTION_TIMEOUT);
-            leaderContactNanos = clock.elapsedNanos() - LEADER_TIMEOUT.toNanos();
-            preVoteAfterNanos = clock.elapsedNanos()
-                    + ELECTION_DELAY
-                            .plus(roundTrips(2))
-                            .multipliedBy(rest.indexOf(self.id()))
-                            .toNanos();
+            timing.onLeaderGone(rest.indexOf(self.id()));
             reportNoLeader();
         }
     }
@@ -411,11 +340,10 @@ public final class Seat {
         }
         Timers.Timer unused = timers.within(HEARTBEAT_INTERVAL, this::tick);
         executor.execute(() -> {});
-        updateDiskTimeout();
-        long silent = clock.elapsedNanos() - leaderContactNanos;
+        timing.updateDiskTimeout(isLeader(), log.lastIndex());
         if (isLeader()) {
             recordLeaderContact();
-        } else if (silent > ELECTION_TIMEOUT.toNanos()) {
+        } else if (timing.hasTimedOut()) {
             reportNoLeader();
         }
     }
@@ -426,27 +354,14 @@ public final class Seat {
     }
 
     private void forgetSilentLeader() {
-        if (isLeaderSilent() && node.getTerm().getLeaderEndpoint() != null) {
+        if (timing.isLeaderSilent() && node.getTerm().getLeaderEndpoint() != null) {
             forceTermIfLeaderless(node.getTerm().getTerm() + 1); // silence
         }
     }
 
-    private void updateDiskTimeout() {
-        // LeaderRules decides whether a leader with a late disk stays. A timeout must not forestall that.
-        boolean late = isLeader() && !storage.lag().isZero();
-        Duration sync = late ? SYNC_TIME_LIMIT : Collections.min(List.of(storage.syncTime(), SYNC_TIME_LIMIT));
-        // The first election of a generation also waits for the new file of each voter.
-        diskTimeout = sync.multipliedBy(log.lastIndex() == 0 ? 2 * SYNCS_IN_A_TIMEOUT : SYNCS_IN_A_TIMEOUT);
-    }
-
     /** Forces a later term, if a majority that includes this seat reports no leader. */
     private void forceTermIfLeaderless(int term) {
-        long now = clock.elapsedNanos();
-        long silent = noLeaderReportNanos.values().stream()
-                .filter(at -> now - at < 3 * HEARTBEAT_INTERVAL.toNanos())
-                .count();
-        boolean selfSilent = now - leaderContactNanos > ELECTION_TIMEOUT.toNanos() && !isLeader();
-        if (selfSilent && silent + 1 >= generation.majority()) {
+        if (!isLeader() && timing.hasMajorityTimedOut()) {
             forceTerm(term);
         }
     }
@@ -458,11 +373,6 @@ public final class Seat {
         node.handle(
                 RaftMessages.vote(generation.toString(), others().findFirst().orElseThrow(), term, -1, 0, false));
         forcingTerm = false;
-    }
-
-    /** Whether the leader has been silent for {@link #LEADER_TIMEOUT}, or has disconnected. */
-    private boolean isLeaderSilent() {
-        return clock.elapsedNanos() - leaderContactNanos >= LEADER_TIMEOUT.toNanos();
     }
 
     public boolean isLeader() {
@@ -493,7 +403,7 @@ public final class Seat {
     /** Returns the leader of the generation, as far as this seat knows; empty if there is none. */
     public Optional<String> leader() {
         // MicroRaft forgets a leader late, or not at all.
-        if (!isLeader() && isLeaderSilent()) {
+        if (!isLeader() && timing.isLeaderSilent()) {
             return Optional.empty();
         }
         return Optional.ofNullable(node.getTerm().getLeaderEndpoint()).map(endpoint -> ((Voter) endpoint).id());

@@ -25,7 +25,8 @@
  *
  * <ol>
  *   <li>A follower receives no append for {@link Seat#ELECTION_TIMEOUT}, or the leader disconnects
- *       or steps down ({@link Seat#onLeaderGone}). It requests pre-votes.
+ *       or steps down ({@link Seat#onLeaderGone}). It requests pre-votes when its
+ *       {@link ElectionTiming} allows.
  *   <li>With a majority of pre-votes, it increments its term and starts an election. Each voter
  *       syncs its vote before it responds.
  *   <li>The winner calls {@link SeatListener#onElected}, and appends a no-op entry. Its commit commits
