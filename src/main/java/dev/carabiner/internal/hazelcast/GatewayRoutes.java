@@ -37,7 +37,6 @@ final class GatewayRoutes implements RegistrationListener {
     private static final Duration REFRESH_INTERVAL = Duration.ofMillis(500);
     private static final long LOOKUP_TIMEOUT_MILLIS = 200;
 
-    private final HazelcastCluster manager;
     private final Map<String, Future<NodeInfo>> nodes = new ConcurrentHashMap<>();
 
     private volatile RegistrationListener eventBus = new RegistrationListener() {};
@@ -46,32 +45,27 @@ final class GatewayRoutes implements RegistrationListener {
     private volatile Future<List<RegistrationInfo>> gateways = Future.failedFuture("not read yet");
     private volatile Set<String> connectedNodes = Set.of();
 
-    GatewayRoutes(HazelcastCluster manager) {
-        this.manager = manager;
-    }
-
     RegistrationListener forwardingTo(RegistrationListener listener) {
         eventBus = listener;
         return this;
     }
 
     /** Follows the connections of the mesh, until it closes. */
-    void follow(Mesh mesh, Cluster cluster) {
+    void follow(Mesh mesh, Cluster cluster, HazelcastCluster manager) {
         mesh.context().runOnContext(now -> {
             mesh.onClosed(member -> noteConnections(mesh, cluster));
             mesh.onNotices(notices -> noteConnections(mesh, cluster));
-            refresh(mesh, cluster);
+            refresh(mesh, cluster, manager);
         });
     }
 
-    /** Returns the gateways to send to. */
-    Future<List<RegistrationInfo>> lookUpGateways() {
-        return orCopy(manager.readRegistrations(ADDRESS), gateways.expecting(all -> !all.isEmpty()))
-                .map(this::reachable);
+    /** Returns the gateways to send to, from this read of Hazelcast or else from the copy. */
+    Future<List<RegistrationInfo>> lookUpGateways(Future<List<RegistrationInfo>> read) {
+        return orCopy(read, gateways.expecting(all -> !all.isEmpty())).map(this::reachable);
     }
 
-    Future<NodeInfo> lookUpNode(String nodeId) {
-        return orCopy(manager.readNodeInfo(nodeId), nodes.get(nodeId));
+    Future<NodeInfo> lookUpNode(String nodeId, Future<NodeInfo> read) {
+        return orCopy(read, nodes.get(nodeId));
     }
 
     @Override
@@ -93,11 +87,12 @@ final class GatewayRoutes implements RegistrationListener {
         eventBus.registrationsLost();
     }
 
-    private void refresh(Mesh mesh, Cluster cluster) {
+    private void refresh(Mesh mesh, Cluster cluster, HazelcastCluster manager) {
         if (!mesh.isClosed()) {
-            var unused = new ContextTimers(mesh.context()).within(REFRESH_INTERVAL, () -> refresh(mesh, cluster));
+            var unused =
+                    new ContextTimers(mesh.context()).within(REFRESH_INTERVAL, () -> refresh(mesh, cluster, manager));
             noteConnections(mesh, cluster);
-            readAhead(cluster);
+            readAhead(cluster, manager);
         }
     }
 
@@ -118,7 +113,7 @@ final class GatewayRoutes implements RegistrationListener {
     }
 
     /** Has one read in flight at most, because each one can block a worker. */
-    private synchronized void readAhead(Cluster cluster) {
+    private synchronized void readAhead(Cluster cluster, HazelcastCluster manager) {
         Set<String> present = nodeIds(cluster, member -> true);
         nodes.keySet().retainAll(present);
         if (gateways.failed()) {

@@ -8,7 +8,7 @@
  * <p>Entry classes: {@link HazelcastCluster}, which applications use as
  * {@code CarabinerClusterManager}, and {@link ClusterMember}, which the services of a member use.
  * The former also opens the mesh and the registers of the member, for they live and end with the
- * cluster manager.
+ * cluster manager ({@link MemberLifecycle}).
  *
  * <p>Invariants:
  *

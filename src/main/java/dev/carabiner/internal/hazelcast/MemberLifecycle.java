@@ -1,0 +1,259 @@
+package dev.carabiner.internal.hazelcast;
+
+import com.hazelcast.cluster.Address;
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.core.OperationTimeoutException;
+import com.hazelcast.spi.exception.RetryableHazelcastException;
+import dev.carabiner.config.CarabinerOptions;
+import dev.carabiner.internal.consensus.host.DataDirectory;
+import dev.carabiner.internal.consensus.host.MemberRegisters;
+import dev.carabiner.internal.mesh.Endpoint;
+import dev.carabiner.internal.ports.StopReason;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.net.BindException;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Takes a member into its cluster and out again: opens and closes the mesh, the registers and
+ * Hazelcast in order. Whichever of the mesh and Hazelcast finds the other members starts first.
+ */
+final class MemberLifecycle {
+    private static final System.Logger LOG = System.getLogger(HazelcastCluster.class.getName());
+
+    /** How long a member that leaves waits until another one votes in its place. */
+    private static final long RELEASE_TIMEOUT_SECONDS = 5;
+
+    private static final int REJOIN_LIMIT = 3;
+    /** Lets the other members notice the end of the last attempt, or they would disturb the next one too. */
+    private static final long REJOIN_DELAY_SECONDS = 2;
+
+    private final HazelcastCluster manager;
+    private final Vertx vertx;
+    private final ClusterSetup setup;
+    private final MemberMesh mesh;
+    private final GatewayRoutes routes;
+    private final RegistrationRepair.Register entries;
+    private final Promise<StopReason> stopped;
+    private final QuietLibraries quiet = new QuietLibraries(System::nanoTime);
+
+    // Written by the steps of the join, and read from any thread.
+    private volatile Optional<JoinedCluster> joinedCluster = Optional.empty();
+    private volatile Optional<MemberRegisters> registers = Optional.empty();
+    private volatile Optional<RegistrationRepair> registrationRepair = Optional.empty();
+
+    /** Whether this member has a data directory with which it has not been in a cluster yet. */
+    private volatile boolean newDirectory;
+
+    MemberLifecycle(
+            HazelcastCluster manager,
+            GatewayRoutes routes,
+            RegistrationRepair.Register entries,
+            Promise<StopReason> stopped) {
+        this.manager = manager;
+        this.vertx = manager.vertx();
+        this.setup = manager.setup();
+        this.mesh = setup.mesh();
+        this.routes = routes;
+        this.entries = entries;
+        this.stopped = stopped;
+    }
+
+    /** Joins the cluster. If that fails, it first closes what it has opened. */
+    Future<Void> join() {
+        QuietLibraries.setLevels();
+        Future<Void> joined = setup.meshDiscovers()
+                ? openMesh()
+                        .compose(open -> mesh.found(vertx))
+                        .compose(found -> newDirectory ? mesh.refuseOutdated(vertx) : Future.succeededFuture())
+                        .compose(found -> joinHazelcast())
+                : joinHazelcast().compose(here -> openMeshBesideHazelcast());
+        return joined.onSuccess(here -> tellHazelcastAddress())
+                .compose(published -> admit())
+                .recover(failure ->
+                        closeMesh().transform(closed -> terminate()).transform(ended -> Future.failedFuture(failure)));
+    }
+
+    boolean hasJoined() {
+        return joinedCluster.isPresent();
+    }
+
+    /** Returns the registers, once they are open. */
+    Optional<MemberRegisters> registers() {
+        return registers;
+    }
+
+    void beginLeaving() {
+        registers.ifPresent(MemberRegisters::prepareToLeave);
+        joinedCluster.ifPresent(JoinedCluster::close);
+    }
+
+    /** Takes each step even if the one before has failed. The member must have joined. */
+    Future<Void> leave() {
+        return manager.locks()
+                .leave()
+                .transform(over -> mesh.finishStopping())
+                .transform(unneeded -> giveUpVote())
+                .andThen(released -> quiet.announce(mesh.get()))
+                .transform(announced -> closeMesh())
+                .transform(closed -> manager.leaveHazelcast())
+                .andThen(out -> quiet.close());
+    }
+
+    static boolean isTransient(Throwable failure) {
+        return failure instanceof OperationTimeoutException || failure instanceof RetryableHazelcastException;
+    }
+
+    private Future<Void> admit() {
+        HazelcastInstance hazelcast = manager.getHazelcastInstance();
+        MemberAdmission admission = new MemberAdmission(hazelcast.getCluster(), setup.settings());
+        Optional<String> refusal = admission.refusal();
+        if (refusal.isPresent()) {
+            return refuse(refusal.get());
+        }
+        // If Hazelcast ends by itself, this member serves no more, and the others should not
+        // wait for it.
+        JoinedCluster.Ending ending = new JoinedCluster.Ending(!manager.isBorrowed(), () -> {
+            var unused = closeMesh();
+        });
+        joinedCluster = Optional.of(new JoinedCluster(hazelcast, vertx, admission, stopped, ending));
+        registrationRepair = Optional.of(entries.keep(vertx, hazelcast, manager.getNodeId(), manager::getNodeInfo));
+        quiet.follow(mesh.get(), hazelcastAddress());
+        routes.follow(mesh.get(), hazelcast.getCluster(), manager);
+        if (setup.bus().isOn()) {
+            UnknownParticipants.watch(hazelcast.getCluster(), mesh.get(), registers.orElseThrow()::mayRemoveOthers);
+        }
+        return Future.succeededFuture();
+    }
+
+    private Future<Void> closeMesh() {
+        Future<Void> free = registers
+                .map(MemberRegisters::close)
+                .orElseGet(Future::succeededFuture)
+                .timeout(RELEASE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .otherwiseEmpty();
+        return mesh.close().compose(closed -> free);
+    }
+
+    private Future<Void> joinHazelcast() {
+        return manager.configureHazelcast()
+                .compose(configured -> manager.startHazelcast())
+                .recover(failure -> againAfter(failure, REJOIN_LIMIT));
+    }
+
+    /**
+     * Starts Hazelcast anew. When a member notices the end of an earlier incarnation of this one,
+     * it closes the connections to their common address, also the new one. Hazelcast waits in vain
+     * for the responses to requests on that connection.
+     */
+    private Future<Void> againAfter(Throwable failure, int attemptsLeft) {
+        if (attemptsLeft == 0 || !isTransient(failure)) {
+            return Future.failedFuture(explained(failure));
+        }
+        LOG.log(System.Logger.Level.WARNING, "joining took too long; retrying: {0}", failure.getMessage());
+        // Leaving fails, for Hazelcast has ended then; but the stock manager joins only after
+        // it has left.
+        return terminate()
+                .compose(ended -> manager.leaveHazelcast().otherwiseEmpty())
+                .compose(left -> vertx.timer(REJOIN_DELAY_SECONDS, TimeUnit.SECONDS))
+                .compose(later -> manager.startHazelcast())
+                .recover(again -> againAfter(again, attemptsLeft - 1));
+    }
+
+    private Future<Void> openMesh() {
+        CarabinerOptions.Cluster cluster = setup.options().cluster();
+        return openRegisters(setup.clusterName(), cluster.host(), cluster.host(), cluster.isLoopback());
+    }
+
+    private Future<Void> openMeshBesideHazelcast() {
+        String announced = hazelcastAddress().getHost();
+        // Hazelcast has resolved its own address already.
+        boolean loopback = manager.getHazelcastInstance()
+                .getCluster()
+                .getLocalMember()
+                .getSocketAddress()
+                .getAddress()
+                .isLoopbackAddress();
+        // There is no host if the announced address is that of another one, which forwards, or if
+        // the application has started Hazelcast.
+        String host = Optional.ofNullable(manager.clusterHost())
+                .orElse(manager.isBorrowed() && loopback ? announced : "0.0.0.0");
+        return openRegisters(manager.clusterName(), host, announced, loopback);
+    }
+
+    /** The registers need only the data directory and the mesh, and form while Hazelcast is still starting. */
+    private Future<Void> openRegisters(String clusterName, String host, String announcedHost, boolean loopback) {
+        return DataDirectory.open(vertx, clusterName, setup.options()).compose(directory -> {
+            newDirectory = directory.filter(own -> !own.resumes()).isPresent();
+            return mesh.open(vertx, clusterName, host, announcedHost, directory)
+                    .onFailure(refused -> directory.ifPresent(DataDirectory::abandon))
+                    .compose(open ->
+                            setup.meshDiscovers() ? Future.succeededFuture() : MeshNodes.expect(vertx, mesh.get()))
+                    .map(open -> new MemberRegisters.Self(manager.memberId(), mesh.name(), directory))
+                    .compose(self -> MemberRegisters.open(vertx, mesh.get(), self, loopback, setup.options()))
+                    .onSuccess(opened -> registers = Optional.of(opened))
+                    .mapEmpty();
+        });
+    }
+
+    private void tellHazelcastAddress() {
+        Address address = hazelcastAddress();
+        mesh.notice(SeedChoice.NOTICE, new Endpoint(address.getHost(), address.getPort()).toString());
+    }
+
+    private Address hazelcastAddress() {
+        return manager.getHazelcastInstance().getCluster().getLocalMember().getAddress();
+    }
+
+    private Future<Void> refuse(String reason) {
+        return manager.leaveHazelcast().transform(gone -> Future.failedFuture(new IllegalStateException(reason)));
+    }
+
+    private Throwable explained(Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof BindException) {
+                CarabinerOptions.Cluster cluster = setup.options().cluster();
+                return new IllegalStateException(
+                        "cluster.port: " + cluster.port().number() + " (expected: a free port on " + cluster.host()
+                                + ")",
+                        failure);
+            }
+        }
+        return failure;
+    }
+
+    /** Gives up the vote of this member, if it has one. Ends within seconds, and never fails. */
+    private Future<Void> giveUpVote() {
+        registrationRepair.ifPresent(RegistrationRepair::close);
+        joinedCluster.ifPresent(JoinedCluster::close);
+        return registers
+                .map(MemberRegisters::leave)
+                .orElseGet(Future::succeededFuture)
+                .timeout(RELEASE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .onFailure(late -> LOG.log(
+                        System.Logger.Level.WARNING,
+                        "this member is leaving while still a voter, because no other member replaced it"
+                                + " within {0} s",
+                        RELEASE_TIMEOUT_SECONDS))
+                .otherwiseEmpty();
+    }
+
+    /**
+     * Terminates Hazelcast, if it runs, without notice to the other members; they notice at once as
+     * the sockets close. Leaving after that fails, and the failure says nothing new. The stock
+     * manager does not terminate it when joining fails half-way. What runs on then would stay a
+     * member, and keep its port, for as long as the process lives.
+     */
+    private Future<Void> terminate() {
+        return vertx.executeBlocking(() -> {
+                    HazelcastInstance started = manager.getHazelcastInstance();
+                    if (started != null && !manager.isBorrowed()) {
+                        started.getLifecycleService().terminate();
+                    }
+                    return "terminated";
+                })
+                .mapEmpty();
+    }
+}
