@@ -2,6 +2,8 @@ package dev.carabiner.client;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.ports.Ticker;
+import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.protocol.AcquireArgs;
 import dev.carabiner.internal.protocol.LeavingEvent;
 import dev.carabiner.internal.protocol.LockFailures;
@@ -33,10 +35,10 @@ final class Connection implements MemberSocket.Listener {
 
     private static final Duration REFUSAL_PERIOD = Duration.ofSeconds(1);
     /** How long an abandoned socket stays open after its successor has carried all retries. */
-    private static final long CUT_DELAY_MILLIS = 1_000;
+    private static final Duration CUT_DELAY = Duration.ofSeconds(1);
 
     /** A member that leaves closes its socket before this time, unless its host has failed. */
-    private static final long DRAIN_TIMEOUT_MILLIS = 15_000;
+    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(15);
 
     /** The least time between two rounds of reconnects that calls trigger during an outage. */
     private static final Duration RECONNECT_SOON_INTERVAL = Duration.ofSeconds(2);
@@ -45,6 +47,8 @@ final class Connection implements MemberSocket.Listener {
     private static final int ENVELOPE_BYTES = 128;
 
     private final Vertx vertx;
+    private final Ticker ticker;
+    private final Timers timers;
     private final ClientOptions options;
     private final Credentials credentials;
     private final AddressRotation rotation;
@@ -78,11 +82,11 @@ final class Connection implements MemberSocket.Listener {
      */
     private Optional<MemberSocket> abandoned = Optional.empty();
 
-    private Optional<Long> cutTimer = Optional.empty();
+    private Optional<Timers.Timer> cutTimer = Optional.empty();
 
     private Optional<CloseReason> lastCloseReason = Optional.empty();
-    private Optional<Long> retryTimer = Optional.empty();
-    private long reconnectSoonNanos = System.nanoTime();
+    private Optional<Timers.Timer> retryTimer = Optional.empty();
+    private long reconnectSoonNanos;
 
     /** Receives the events of a connection. */
     interface User {
@@ -111,15 +115,26 @@ final class Connection implements MemberSocket.Listener {
         void threw(Throwable cause);
     }
 
-    Connection(Vertx vertx, ClientOptions options, Credentials credentials, AddressRotation rotation, User user) {
+    /** Begins to connect. Each {@code nowNanos} that the methods take must be a time of {@code ticker}. */
+    Connection(
+            Vertx vertx,
+            Ticker ticker,
+            Timers timers,
+            ClientOptions options,
+            Credentials credentials,
+            AddressRotation rotation,
+            User user) {
         this.vertx = vertx;
+        this.ticker = ticker;
+        this.timers = timers;
+        this.reconnectSoonNanos = ticker.nanoTime();
         this.options = options;
         this.currentOptions = options;
         this.credentials = credentials;
         this.rotation = rotation;
         this.user = user;
         this.awaited = !options.connecting().isZero();
-        this.sockets = new SocketClients(vertx, options);
+        this.sockets = new SocketClients(vertx, ticker, options);
         this.discovery =
                 new Discovery(options.addresses().stream().map(Address::parse).toList());
         connect();
@@ -163,7 +178,7 @@ final class Connection implements MemberSocket.Listener {
             return;
         }
         Address address = rotation.current();
-        MemberSocket socket = MemberSocket.begin(sockets.of(address), address, currentOptions, this);
+        MemberSocket socket = sockets.begin(address, this);
         current = Optional.of(socket);
         // Resolved for each try, because the members behind a name change.
         HostNames.resolveAll(vertx.getOrCreateContext(), address.host())
@@ -239,12 +254,12 @@ final class Connection implements MemberSocket.Listener {
     /** Records that the current socket has carried every call that an earlier one had carried. */
     void retriesSent() {
         if (up && abandoned.isPresent() && cutTimer.isEmpty()) {
-            cutTimer = Optional.of(vertx.setTimer(CUT_DELAY_MILLIS, over -> cutAbandoned()));
+            cutTimer = Optional.of(timers.after(CUT_DELAY, this::cutAbandoned));
         }
     }
 
     private void cutAbandoned() {
-        cutTimer.ifPresent(vertx::cancelTimer);
+        cutTimer.ifPresent(Timers.Timer::cancel);
         cutTimer = Optional.empty();
         abandoned.ifPresent(MemberSocket::cut);
         abandoned = Optional.empty();
@@ -283,7 +298,7 @@ final class Connection implements MemberSocket.Listener {
 
     private void drain(MemberSocket socket, LeavingEvent leaving) {
         socket.reportTo(user.leaving(leaving));
-        long unused = vertx.setTimer(DRAIN_TIMEOUT_MILLIS, late -> socket.end(CloseReason.LEAVING));
+        Timers.Timer unused = timers.after(DRAIN_TIMEOUT, () -> socket.end(CloseReason.LEAVING));
         moveOn(socket, CloseReason.LEAVING);
     }
 
@@ -336,18 +351,18 @@ final class Connection implements MemberSocket.Listener {
         } else if (wasUp || !refusals.areOngoing()) {
             user.failed(ClientState.CONNECTING, LockFailures.unavailable(gone.address() + ": " + closeReason));
         }
-        if (wasUp && gone.age(System.nanoTime()).compareTo(STABLE_PERIOD) > 0) {
+        if (wasUp && gone.age(ticker.nanoTime()).compareTo(STABLE_PERIOD) > 0) {
             rotation.restartRounds();
         }
         connectAfter(rotation.moveOn(wasUp && closeReason.isGoingAway()));
         if (wasUp) {
-            reconnectSoonNanos = System.nanoTime();
+            reconnectSoonNanos = ticker.nanoTime();
             user.down(closeReason);
         }
     }
 
     private void connectAfter(Duration pause) {
-        retryTimer = Optional.of(vertx.setTimer(Math.max(1, pause.toMillis()), over -> {
+        retryTimer = Optional.of(timers.after(Duration.ofMillis(Math.max(1, pause.toMillis())), () -> {
             retryTimer = Optional.empty();
             connect();
         }));
@@ -357,7 +372,7 @@ final class Connection implements MemberSocket.Listener {
     void reconnectSoon(long nowNanos) {
         if (retryTimer.isPresent() && nowNanos - reconnectSoonNanos >= RECONNECT_SOON_INTERVAL.toNanos()) {
             reconnectSoonNanos = nowNanos;
-            retryTimer.ifPresent(vertx::cancelTimer);
+            retryTimer.ifPresent(Timers.Timer::cancel);
             rotation.restartRounds();
             connectAfter(Duration.ZERO);
         }
@@ -377,7 +392,7 @@ final class Connection implements MemberSocket.Listener {
                     "{0}; the client keeps trying for a minute",
                     refusal.get().getMessage());
         }
-        return refusals.givesUpAfter(refusal.isPresent(), rotation.triesPerRound(), System.nanoTime());
+        return refusals.givesUpAfter(refusal.isPresent(), rotation.triesPerRound(), ticker.nanoTime());
     }
 
     private boolean canTryAnotherCredential(OperationFailure refusal) {
@@ -386,7 +401,7 @@ final class Connection implements MemberSocket.Listener {
 
     /** Records a response, and leaves a member that responds only with {@code unavailable}. */
     void onResponse(boolean unavailable) {
-        long now = System.nanoTime();
+        long now = ticker.nanoTime();
         current.ifPresent(socket -> socket.onResponse(unavailable, now));
         if (unavailable
                 && rotation.hasOthers()
@@ -460,7 +475,7 @@ final class Connection implements MemberSocket.Listener {
     /** Closes the connection for good. Completes when the socket is closed, or after a second. */
     Future<Void> close() {
         endSearch();
-        retryTimer.ifPresent(vertx::cancelTimer);
+        retryTimer.ifPresent(Timers.Timer::cancel);
         cutAbandoned();
         up = false;
         Future<Void> closing = current.map(MemberSocket::close).orElseGet(Future::succeededFuture);

@@ -1,6 +1,7 @@
 package dev.carabiner.client;
 
 import dev.carabiner.internal.base.timing.PeerSilence;
+import dev.carabiner.internal.ports.Ticker;
 import dev.carabiner.internal.protocol.BadRequests;
 import dev.carabiner.internal.vertx.Channels;
 import io.netty.channel.ChannelHandlerContext;
@@ -27,6 +28,7 @@ final class MemberSocket {
 
     private final Address address;
     private final ClientWebSocket socket;
+    private final Ticker ticker;
 
     private final PeerSilence silence;
     private final long begunNanos;
@@ -52,18 +54,21 @@ final class MemberSocket {
         void ended(MemberSocket socket, CloseReason closeReason);
     }
 
-    private MemberSocket(Address address, ClientWebSocket socket, Duration silence, Listener listener, long nowNanos) {
+    private MemberSocket(Address address, ClientWebSocket socket, Duration silence, Ticker ticker, Listener listener) {
+        long nowNanos = ticker.nanoTime();
         this.address = address;
         this.socket = socket;
+        this.ticker = ticker;
         this.silence = new PeerSilence(silence.multipliedBy(2).dividedBy(5), silence, nowNanos);
         this.listener = listener;
         this.begunNanos = nowNanos;
     }
 
     /** Creates a socket, whose handshake timeout starts now. Call it on the link's event loop. */
-    static MemberSocket begin(WebSocketClient client, Address address, ClientOptions options, Listener listener) {
+    static MemberSocket begin(
+            WebSocketClient client, Address address, ClientOptions options, Ticker ticker, Listener listener) {
         ClientWebSocket socket = client.webSocket();
-        MemberSocket member = new MemberSocket(address, socket, options.silence(), listener, System.nanoTime());
+        MemberSocket member = new MemberSocket(address, socket, options.silence(), ticker, listener);
         // Set before the handshake, so that messages right behind it are not missed.
         socket.textMessageHandler(text -> member.onText(text));
         socket.binaryMessageHandler(bytes -> member.end(CloseReason.broken("sent binary data")));
@@ -130,13 +135,13 @@ final class MemberSocket {
             cutChannel(); // The client gave it up during the handshake.
             return;
         }
-        silence.onReceived(System.nanoTime());
+        silence.onReceived(ticker.nanoTime());
         Channels.joinWrites(Channels.of(socket).channel());
         listener.opened(this);
     }
 
     private void onFrame(WebSocketFrame frame) {
-        silence.onReceived(System.nanoTime());
+        silence.onReceived(ticker.nanoTime());
         if (frame.isClose() && !over) {
             // Reported now, not when the connection closes: that is up to the member, and takes
             // another round trip.
@@ -218,7 +223,7 @@ final class MemberSocket {
 
     private void onPong() {
         if (pingedNanos.isPresent() && roundTrips.size() < MEASURING_PINGS) {
-            roundTrips.add(Duration.ofNanos(System.nanoTime() - pingedNanos.getAsLong()));
+            roundTrips.add(Duration.ofNanos(ticker.nanoTime() - pingedNanos.getAsLong()));
         }
         pingedNanos = OptionalLong.empty();
     }

@@ -72,7 +72,7 @@ final class OwnerSearch implements MemberSocket.Listener {
 
     private void open(Address address, String ip) {
         opened++;
-        MemberSocket socket = MemberSocket.begin(sockets.of(address), address, options, this);
+        MemberSocket socket = sockets.begin(address, this);
         spare = Optional.of(socket);
         socket.connect(ip, options, Discovery.OFFERED);
     }

@@ -13,7 +13,9 @@ import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.RequestFrame;
 import dev.carabiner.internal.protocol.WelcomeDocument;
 import dev.carabiner.internal.vertx.CallerPromise;
+import dev.carabiner.internal.vertx.ContextTimers;
 import dev.carabiner.internal.vertx.Contexts;
+import dev.carabiner.internal.vertx.SystemTicker;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -119,7 +121,14 @@ final class ReconnectingSocket {
                 downNanos = System.nanoTime();
                 countedUntilNanos = downNanos;
                 // Created on this context, so that its sockets belong to it too.
-                connection = Optional.of(new Connection(vertx, options, credentials, rotation, new ConnectionEvents()));
+                connection = Optional.of(new Connection(
+                        vertx,
+                        new SystemTicker(),
+                        new ContextTimers(context),
+                        options,
+                        credentials,
+                        rotation,
+                        new ConnectionEvents()));
                 if (over.isEmpty()) {
                     tickTimer = vertx.setPeriodic(TICK_INTERVAL_MILLIS, tick -> tick(System.nanoTime()));
                 } else {

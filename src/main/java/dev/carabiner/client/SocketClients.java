@@ -1,5 +1,6 @@
 package dev.carabiner.client;
 
+import dev.carabiner.internal.ports.Ticker;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.WebSocketClient;
@@ -17,16 +18,23 @@ final class SocketClients {
     private static final int RESPONSE_BYTES_LIMIT = 32 << 20;
 
     private final Vertx vertx;
+    private final Ticker ticker;
     private final ClientOptions options;
     /** The least recently used comes first. Vert.x closes a client that is no longer referenced. */
     private final Map<String, WebSocketClient> byHost = new LinkedHashMap<>(16, 0.75f, true);
 
-    SocketClients(Vertx vertx, ClientOptions options) {
+    SocketClients(Vertx vertx, Ticker ticker, ClientOptions options) {
         this.vertx = vertx;
+        this.ticker = ticker;
         this.options = options;
     }
 
-    WebSocketClient of(Address address) {
+    /** Creates a socket, whose handshake timeout starts now. */
+    MemberSocket begin(Address address, MemberSocket.Listener listener) {
+        return MemberSocket.begin(of(address), address, options, ticker, listener);
+    }
+
+    private WebSocketClient of(Address address) {
         WebSocketClient client = byHost.computeIfAbsent(address.host(), this::create);
         // Discovered members come and go.
         if (byHost.size() > options.addresses().size() + Discovery.MEMBER_LIMIT) {
