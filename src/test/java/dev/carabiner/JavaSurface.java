@@ -8,6 +8,7 @@ import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.net.URI;
@@ -57,6 +58,7 @@ public final class JavaSurface {
             for (Class<?> type : typesOf(home)) {
                 String name = "java " + names(Stream.of(type));
                 addType(surface, name, type);
+                addClosedLists(surface, name, type);
                 for (Member member : members(type).toList()) {
                     addMember(surface, name + "." + signature(member), member);
                 }
@@ -76,6 +78,24 @@ public final class JavaSurface {
         for (TypeVariable<?> variable : type.getTypeParameters()) {
             surface.add(name, "requires <" + variable + " extends " + names(Stream.of(variable.getBounds())) + ">");
         }
+    }
+
+    /** Each list is one trait, because even an addition breaks a record pattern or an exhaustive {@code switch}. */
+    private static void addClosedLists(Surface surface, String name, Class<?> type) {
+        if (type.isRecord()) {
+            Stream<String> components = Stream.of(type.getRecordComponents()).map(RecordComponent::getName);
+            surface.add(name, list("components", components));
+        } else if (type.isEnum()) {
+            Stream<String> constants = Stream.of(type.getEnumConstants()).map(constant -> ((Enum<?>) constant).name());
+            surface.add(name, list("constants", constants));
+        } else if (type.isSealed()) {
+            Stream<String> subtypes = Stream.of(type.getPermittedSubclasses()).map(Class::getSimpleName);
+            surface.add(name, list("permits", subtypes.sorted()));
+        }
+    }
+
+    private static String list(String label, Stream<String> items) {
+        return label + items.collect(Collectors.joining(", ", " (", ")"));
     }
 
     /** The supertypes that an application can name. The interfaces of a library's class are up to the library. */

@@ -20,7 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Fails if anything that a release offered is gone or has changed. Additions pass.
+ * Fails if anything that a release offered is gone or has changed. Additions pass, except to the
+ * components of a record, the constants of an enum and the subtypes of a sealed type.
  *
  * <p>Each release has a file in {@code src/test/resources/dev/carabiner/released}, which is never
  * edited. To add a release, copy {@code target/surface.txt} there as {@code COMMIT.txt}.
@@ -140,6 +141,34 @@ class ReleasedSurfaceTest {
         changed.add(name, obligation);
 
         assertThat(breaks(changed)).contains(name + ": now " + obligation);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            java dev.carabiner.config.JoinAddress  | components (host, port)
+            java dev.carabiner.LockOptions.Mode    | constants (EXCLUSIVE, SHARED, PERMIT)
+            java dev.carabiner.ring.ProposedChange | permits (Add, Remove)
+            """)
+    void closedList_extended_isReported(String name, String list) throws IOException {
+        Surface changed = read(CURRENT);
+        changed.remove(name, list);
+        changed.add(name, list.replace(")", ", added)"));
+
+        assertThat(changed.breaksSince(read(CURRENT))).containsExactly(name + ": lost '" + list + "'");
+    }
+
+    @Test
+    void springProperty_removedOrChanged_isReported() throws IOException {
+        Surface changed = read(CURRENT);
+        changed.remove("spring carabiner.client.members");
+        changed.remove("spring carabiner.client.cacert", "takes java.lang.String");
+        changed.remove("spring management.health.carabiner.enabled", "default true");
+
+        assertThat(changed.breaksSince(read(CURRENT)))
+                .containsExactly(
+                        "spring carabiner.client.cacert: lost 'takes java.lang.String'",
+                        "spring carabiner.client.members: gone",
+                        "spring management.health.carabiner.enabled: lost 'default true'");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.carabiner.released;
 
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Field;
@@ -12,10 +13,11 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads the names that no table in the code lists: from constants, literals and JavaScript. */
+/** Reads the names that no table in the code lists: from constants, literals, JavaScript and Spring's metadata. */
 final class SourceSurface {
     private static final Path JAVA = Path.of("src/main/java/dev/carabiner");
     private static final Path SCRIPTS = Path.of("src/main/js");
+    private static final Path SPRING = Path.of("src/main/resources/META-INF/spring-configuration-metadata.json");
     private static final String SERVED_CLIENT = "/dev/carabiner/internal/gateway/http/dashboard/client.js";
 
     private SourceSurface() {}
@@ -34,6 +36,7 @@ final class SourceSurface {
         literals(JAVA.resolve("internal/gateway/ws"), "/\\w[\\w/{}]+").forEach(path -> surface.add("route " + path));
         declarations(surface);
         definitions(surface);
+        springProperties(surface);
     }
 
     private static String constant(String type, String name) throws ReflectiveOperationException {
@@ -80,6 +83,17 @@ final class SourceSurface {
                     .map(member -> "script " + type.group(1) + "." + member.group(1))
                     .filter(surface::has)
                     .forEach(name -> surface.add(name, "defined"));
+        }
+    }
+
+    private static void springProperties(Surface surface) throws IOException {
+        for (Object each : new JsonObject(Files.readString(SPRING)).getJsonArray("properties")) {
+            JsonObject property = (JsonObject) each;
+            String name = "spring " + property.getString("name");
+            surface.add(name, "takes " + property.getString("type"));
+            if (property.containsKey("defaultValue")) {
+                surface.add(name, "default " + property.getValue("defaultValue"));
+            }
         }
     }
 
