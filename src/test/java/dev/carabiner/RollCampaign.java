@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @ExtendWith(VertxExtension.class)
 final class RollCampaign {
-    private static final int RELEASED = 6;
+    private static final int RELEASED = 7;
 
     @TempDir
     private Path folder;

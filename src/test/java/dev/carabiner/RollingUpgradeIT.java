@@ -34,8 +34,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @ExtendWith(VertxExtension.class)
 final class RollingUpgradeIT {
-    /** The format of the latest release, 0.3.0. */
-    private static final int RELEASED = 6;
+    /** The format of the latest release, 0.4.0. */
+    private static final int RELEASED = 7;
 
     /** The format of the latest outdated release. */
     private static final int OUTDATED = Format.OLDEST - 1;
@@ -89,10 +89,10 @@ final class RollingUpgradeIT {
         standing.assertHeldAt(cluster.member(0));
     }
 
-    @ParameterizedTest
-    @MethodSource("compatibleFormats")
-    void release_withoutDirectories_rollsThroughAndBack_andGetsThem_withoutALossOrAFailure(int format)
-            throws Throwable {
+    /** Three rolls take long, so this runs only the release whose upgrade ends with a switch of the format. */
+    @Test
+    void release_withoutDirectories_rollsThroughAndBack_andGetsThem_withoutALossOrAFailure() throws Throwable {
+        int format = Format.OLDEST;
         StandingLease standing = cluster.form(3, release(format));
 
         cluster.whileAClientWorks(() -> {

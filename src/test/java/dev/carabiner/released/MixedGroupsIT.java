@@ -32,10 +32,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Mixes this build with the jar and the JavaScript client of 0.3.0, in partitions and entities. */
+/** Mixes this build with the jar and the JavaScript client of 0.4.0, in partitions and entities. */
 final class MixedGroupsIT {
     private static final Path RELEASE =
-            Path.of("src/test/resources/releases/format-6.jar").toAbsolutePath();
+            Path.of("src/test/resources/releases/format-7.jar").toAbsolutePath();
     private static final String CLIENT = "dev/carabiner/internal/gateway/http/dashboard/client.js";
 
     private final List<Integer> ports = List.copyOf(TestCluster.freePorts(3));

@@ -25,6 +25,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Every release opens the journals of all earlier ones: see {@code src/test/resources/journals}. */
 @Tag("core")
@@ -160,43 +162,50 @@ class StoredJournalIT {
         }
     }
 
-    @Test
-    void release030_hasTheLeasesAndCountersOfItsCheckpointAndItsLog(@TempDir Path directory) throws Exception {
-        byte[] journal = Files.readAllBytes(Path.of("src/test/resources/journals/format-1-release-0.3.0/journal"));
+    /** Tokens begin at {@code early} in the checkpoint, and {@code late} in the log. */
+    @ParameterizedTest
+    @CsvSource({
+        "0.3.0, 1886020740055041, 1886020893147138, 4acc095c8e6d4398376b8afc5e5baaf8272e83e448aed212f3076aac1d8c4267",
+        "0.4.0, 1886135665033217, 1886135785619458, c168b101531638b4a0eea27758ce5a67697624ba0a1a2b9a858aae670882883b"
+    })
+    void release_hasTheLeasesAndCountersOfItsCheckpointAndItsLog(
+            String release, long early, long late, String sha256, @TempDir Path directory) throws Exception {
+        byte[] journal =
+                Files.readAllBytes(Path.of("src/test/resources/journals/format-1-release-" + release, "journal"));
         assertThat(HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(journal)))
-                .isEqualTo("4acc095c8e6d4398376b8afc5e5baaf8272e83e448aed212f3076aac1d8c4267");
+                .isEqualTo(sha256);
         Carabiner member = resume(directory, journal);
         try {
             // In the checkpoint.
             assertThat(leases(member, "orders"))
-                    .containsExactly("exclusive lease-orders 1886020740055041 1/1 3600000 Zoë {\"job\":\"nightly\"}");
-            assertMinimumHold(member, "daily", 1886020740055041L, Duration.ofMinutes(30));
+                    .containsExactly("exclusive lease-orders " + early + " 1/1 3600000 Zoë {\"job\":\"nightly\"}");
+            assertMinimumHold(member, "daily", early, Duration.ofMinutes(30));
             assertThat(counter(member, "visits")).isEqualTo(3);
 
             // In the log.
             assertThat(leases(member, "billing"))
-                    .containsExactly("exclusive lease-billing 1886020893147138 1/1 3600000  {}");
-            assertMinimumHold(member, "hourly", 1886020893147138L, Duration.ofMinutes(10));
+                    .containsExactly("exclusive lease-billing " + late + " 1/1 3600000  {}");
+            assertMinimumHold(member, "hourly", late, Duration.ofMinutes(10));
             assertThat(counter(member, "balance")).isEqualTo(-7);
 
             // In the checkpoint, and changed by the log.
             assertThat(leases(member, "catalog"))
                     .containsExactly(
-                            "shared lease-reader-1 1886020740055041 1/null 3600000  {}",
-                            "shared lease-reader-2 1886020893147139 1/null 3600000  {}");
+                            "shared lease-reader-1 " + early + " 1/null 3600000  {}",
+                            "shared lease-reader-2 " + (late + 1) + " 1/null 3600000  {}");
             assertThat(leases(member, "pool"))
                     .containsExactly(
-                            "permit lease-permits-1 1886020740055042 2/5 3600000  {}",
-                            "permit lease-permits-2 1886020893147138 1/5 3600000  {}");
+                            "permit lease-permits-1 " + (early + 1) + " 2/5 3600000  {}",
+                            "permit lease-permits-2 " + late + " 1/5 3600000  {}");
             assertThat(leases(member, "index"))
                     .as("downgraded")
-                    .containsExactly("shared lease-index 1886020740055042 1/null 3600000  {}");
+                    .containsExactly("shared lease-index " + (early + 1) + " 1/null 3600000  {}");
             assertThat(leases(member, "released")).isEmpty();
             assertThat(leases(member, "broken")).isEmpty();
             assertThat(counter(member, "invoices")).isEqualTo(42);
 
             assertThat(member.locks().acquire("released").await(60, SECONDS).token())
-                    .isGreaterThan(1886020893147139L);
+                    .isGreaterThan(late + 1);
         } finally {
             member.close().await(60, SECONDS);
         }
