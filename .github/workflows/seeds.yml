@@ -27,7 +27,7 @@ jobs:
           - { test: SlowDiskSimulationTest, seeds: carabiner.seeds=200 }
           - { test: LeaderSimulationTest, seeds: carabiner.seeds=100 }
           - { test: MembershipSimulationTest, seeds: carabiner.seeds=10000 }
-          - { test: KeyedOrderSimulationTest, seeds: carabiner.seeds=1000 }
+          - { test: KeyedOrderSimulationTest, seeds: carabiner.seeds=10000 }
           - { test: MutantsTest, seeds: carabiner.mutants=10000 }
     steps:
       - uses: actions/checkout@v6

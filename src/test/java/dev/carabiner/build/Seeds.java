@@ -10,9 +10,9 @@ public final class Seeds {
 
     private Seeds() {}
 
-    /** Returns how many seeds a simulation runs. {@code -Dcarabiner.seeds=N} overrides both numbers. */
-    public static int count(int sample, int all) {
-        return Integer.getInteger("carabiner.seeds", SAMPLE ? sample : all);
+    /** Whether this run takes only the sample. A simulation gets its seeds from {@code SeedRange}. */
+    public static boolean isSample() {
+        return SAMPLE;
     }
 
     /** Returns the seed of random inputs. {@code -Dcarabiner.fuzz.seed=N} repeats a run. */

@@ -17,8 +17,9 @@ public record SeedRange(long first, int count, boolean isReplay) {
     /** Without those properties, a plain {@code verify} runs {@code sample} seeds, and other runs {@code all}. */
     public static SeedRange of(int sample, int all) {
         Long one = Long.getLong("carabiner.seed");
+        int count = Integer.getInteger("carabiner.seeds", Seeds.isSample() ? sample : all);
         return one == null
-                ? new SeedRange(Long.getLong("carabiner.first", 1), Seeds.count(sample, all), false)
+                ? new SeedRange(Long.getLong("carabiner.first", 1), count, false)
                 : new SeedRange(one, 1, true);
     }
 

@@ -2,10 +2,10 @@ package dev.carabiner.internal.keyed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.carabiner.build.Seeds;
 import dev.carabiner.internal.ports.ManualRing;
 import dev.carabiner.internal.ports.ManualTime;
 import dev.carabiner.internal.ports.RingView;
+import dev.carabiner.sim.SeedRange;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.eventbus.DeliveryOptions;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("seeded")
 final class KeyedOrderSimulationTest {
-    private static final int SEEDS = 40 * Seeds.count(5, 50);
+    private static final SeedRange SEEDS = SeedRange.of(200, 2_000);
     private static final List<String> MEMBERS = List.of("a", "b", "c");
     private static final List<String> KEYS = List.of("k1", "k2", "k3");
 
@@ -41,19 +41,19 @@ final class KeyedOrderSimulationTest {
 
     @Test
     void messages_ofOneKeyThroughChangesOfTheRing_arriveInTheOrderOfSending() {
-        for (int seed = 0; seed < SEEDS; seed++) {
-            new World(seed).run();
+        SEEDS.stream().forEach(seed -> new World(seed).run());
+        if (!SEEDS.isReplay()) {
+            assertThat(delivered).isGreaterThan(20 * SEEDS.count());
+            assertThat(passedOn).isGreaterThan(SEEDS.count());
+            assertThat(refused).isGreaterThan(SEEDS.count() / 4);
+            assertThat(gone).isGreaterThan(SEEDS.count() / 50);
         }
-        assertThat(delivered).isGreaterThan(20 * SEEDS);
-        assertThat(passedOn).isGreaterThan(SEEDS);
-        assertThat(refused).isGreaterThan(SEEDS / 4);
-        assertThat(gone).isGreaterThan(SEEDS / 50);
     }
 
     private record Said(String key, int number) {}
 
     private final class World {
-        private final int seed;
+        private final long seed;
         private final Random random;
         private final ManualTime time = new ManualTime();
         private final Map<String, Node> nodes = new HashMap<>();
@@ -64,7 +64,7 @@ final class KeyedOrderSimulationTest {
         private List<String> owners = MEMBERS;
         private long version = 1;
 
-        World(int seed) {
+        World(long seed) {
             this.seed = seed;
             this.random = new Random(seed);
             MEMBERS.forEach(id -> nodes.put(id, new Node(this, id)));

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.Member;
 import dev.carabiner.MemberState;
-import dev.carabiner.build.Seeds;
 import dev.carabiner.ring.HashRing;
+import dev.carabiner.sim.SeedRange;
 import dev.carabiner.sim.SimMembers;
 import dev.carabiner.sim.SimMembers.SimMember;
 import dev.carabiner.sim.SimNetwork;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
  * exactly the living ones.
  */
 class MembershipSimulationTest {
-    private static final int SEEDS = Seeds.count(40, 400);
+    private static final SeedRange SEEDS = SeedRange.of(40, 400);
 
     private static final Duration STORM = Duration.ofSeconds(25);
     private static final Duration HEALING = Duration.ofSeconds(12);
@@ -51,12 +51,11 @@ class MembershipSimulationTest {
     @Test
     @Tag("seeded")
     void anyFaults_thenNone_convergesOnTheLiving() {
-        long writes = 0;
-        for (long seed = 1; seed <= SEEDS; seed++) {
-            writes += new Run(seed).check();
+        long writes = SEEDS.stream().map(seed -> new Run(seed).check()).sum();
+        if (!SEEDS.isReplay()) {
+            // Otherwise the faults are so strong, or so weak, that the run proves nothing.
+            assertThat(writes / SEEDS.count()).isBetween(10L, 200L);
         }
-        // Otherwise the faults are so strong, or so weak, that the run proves nothing.
-        assertThat(writes / SEEDS).isBetween(10L, 200L);
     }
 
     @Test
