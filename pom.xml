@@ -80,6 +80,8 @@
     <!-- For tests and the JVMs that they start, which live too briefly to gain from the optimizing compiler, and share the
          processors. -Dtest.jvm= runs them with the JVM's defaults. -->
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:MetaspaceSize=256m</test.jvm>
+    <!-- The path may have spaces. Without the second flag, Java 24 and later warn of Hazelcast's use of Unsafe. -->
+    <test.logging>"-Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties" -Dsun.misc.unsafe.memory.access=allow</test.logging>
     <it.archive>${project.build.directory}/carabiner.jsa</it.archive>
     <!-- The tests that run, as tag expressions of JUnit. The profile slow runs the others. -->
     <unit.tags>!slow &amp; !simulate</unit.tags>
@@ -709,7 +711,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.5.4</version>
         <configuration>
-          <argLine>${jvm.opens} ${test.jvm} -Xmx1g -Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties</argLine>
+          <argLine>${jvm.opens} ${test.jvm} -Xmx1g ${test.logging}</argLine>
           <forkCount>2</forkCount>
           <groups>${unit.tags}</groups>
           <trimStackTrace>false</trimStackTrace>
@@ -1013,7 +1015,7 @@
         <version>3.5.4</version>
         <configuration>
           <!-- Processes side by side draw their ports by their number. As a system property of its own, it would be empty. -->
-          <argLine>${jvm.opens} ${test.jvm} -Dcarabiner.fork=${surefire.forkNumber} -Xmx2g -Djava.util.concurrent.ForkJoinPool.common.parallelism=4 -Djava.net.preferIPv4Stack=true -Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties</argLine>
+          <argLine>${jvm.opens} ${test.jvm} -Dcarabiner.fork=${surefire.forkNumber} -Xmx2g -Djava.util.concurrent.ForkJoinPool.common.parallelism=4 -Djava.net.preferIPv4Stack=true ${test.logging}</argLine>
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
           <trimStackTrace>false</trimStackTrace>
           <!-- Members log much. It is in target/failsafe-reports. -->
@@ -1526,7 +1528,7 @@
                 <include>**/LiveCampaign.java</include>
               </includes>
               <!-- The clients share the processors with the members: see MemberCommand. -->
-              <argLine>-Xmx2g -XX:TieredStopAtLevel=1 -Djava.net.preferIPv4Stack=true -Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties</argLine>
+              <argLine>-Xmx2g -XX:TieredStopAtLevel=1 -Djava.net.preferIPv4Stack=true ${test.logging}</argLine>
             </configuration>
           </plugin>
         </plugins>

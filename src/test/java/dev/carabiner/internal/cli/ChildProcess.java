@@ -37,6 +37,12 @@ public final class ChildProcess implements AutoCloseable {
                     + "|\\w+: registers: .* lacks processor time"
                     + "|.* startup is (not )?completed).*|\\S+ INFO  RestartingMember: still not ready after .*");
 
+    /** What Java 24 and later say of Hazelcast, which a jar cannot turn off. Another caller's name does not match. */
+    private static final Pattern OF_HAZELCASTS_UNSAFE =
+            Pattern.compile("WARNING: (A terminally deprecated method in sun.misc.Unsafe has been called"
+                    + "|.* (called by|maintainers of class) com.hazelcast.internal.memory.impl.UnsafeUtil.*"
+                    + "|sun.misc.Unsafe::\\w+ will be removed in a future release)");
+
     private static final Pattern TAKEN_PORT = Pattern.compile("carabiner: \\S+: (\\d+) .*\\(expected: a free port.*");
 
     private static final Pattern STARVED_CONNECT =
@@ -133,11 +139,12 @@ public final class ChildProcess implements AutoCloseable {
 
     /**
      * The lines that a user would have to act on, without those that appear only because this
-     * machine is busy.
+     * machine is busy, or its Java is new.
      */
     List<String> complaints() {
         return err().stream()
                 .filter(line -> !OF_A_BUSY_MACHINE.matcher(line).matches())
+                .filter(line -> !OF_HAZELCASTS_UNSAFE.matcher(line).matches())
                 .toList();
     }
 

@@ -182,7 +182,9 @@ final class JavaStartTest {
 
     /** Returns the image's call of Java, with the files of this test. */
     private String entryPoint() throws IOException {
-        Files.writeString(root.resolve("app/jvm.defaults"), Files.readString(Path.of("docker/jvm.defaults")));
+        // Only the image has its archive of classes, and Java 25 reports a missing one.
+        String defaults = Files.readString(Path.of("docker/jvm.defaults")).replaceAll("SharedArchiveFile=.*", "");
+        Files.writeString(root.resolve("app/jvm.defaults"), defaults);
         String words = Files.readString(Path.of("docker/Dockerfile")).replaceAll("(?s).*\nENTRYPOINT (.*?]).*", "$1");
         return new JsonArray(words.replace("\\\n", ""))
                 .stream()
