@@ -39,7 +39,6 @@
     <skipTests>false</skipTests>
     <maven.test.skip>false</maven.test.skip>
     <invoker.skip>true</invoker.skip>
-    <classes.directory>${project.build.directory}/classes</classes.directory>
     <test.classes.directory>${project.build.directory}/test-classes</test.classes.directory>
     <project.build.outputTimestamp>2026-12-31T00:00:00Z</project.build.outputTimestamp>
 
@@ -444,7 +443,6 @@
   </dependencies>
 
   <build>
-    <outputDirectory>${classes.directory}</outputDirectory>
     <testOutputDirectory>${test.classes.directory}</testOutputDirectory>
     <resources>
       <resource>
@@ -613,7 +611,6 @@
           <proc>none</proc>
           <compilerArgs>
             <arg>-Xlint:all,-processing</arg>
-            <arg>-Werror</arg>
             <!-- Other string concatenation takes classes made at run time, and longer at each start. -->
             <arg>-XDstringConcat=inline</arg>
           </compilerArgs>
@@ -728,8 +725,6 @@
         <artifactId>maven-jar-plugin</artifactId>
         <version>3.4.2</version>
         <configuration>
-          <!-- The last jar may have come from the classes of the profile unchecked. -->
-          <forceCreation>true</forceCreation>
           <!-- Only the build runs these. -->
           <excludes>
             <exclude>**/ClientJoiner*.class</exclude>
@@ -1103,7 +1098,6 @@
           <legacyMode>true</legacyMode>
           <excludePackageNames>dev.carabiner.internal.*</excludePackageNames>
           <doclint>all,-missing</doclint>
-          <failOnWarnings>true</failOnWarnings>
           <quiet>true</quiet>
         </configuration>
         <executions>
@@ -1149,7 +1143,7 @@
   </build>
 
   <profiles>
-    <!-- With -DskipTests, only the jars: no warning fails the build, and no test is compiled. -->
+    <!-- With -DskipTests, only the jars: no test is compiled. -->
     <profile>
       <id>unchecked</id>
       <activation>
@@ -1159,37 +1153,8 @@
         </property>
       </activation>
       <properties>
-        <!-- A directory of its own, or the next full build would find nothing to compile, and so nothing to lint. -->
-        <classes.directory>${project.build.directory}/unchecked-classes</classes.directory>
         <maven.test.skip>true</maven.test.skip>
       </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>default-compile</id>
-                <phase>none</phase>
-              </execution>
-              <!-- The plugin remembers the sources that it has seen by the id of the execution. -->
-              <execution>
-                <id>unchecked</id>
-                <phase>compile</phase>
-                <goals>
-                  <goal>compile</goal>
-                </goals>
-                <configuration>
-                  <compilerArgs combine.self="override">
-                    <arg>-XDstringConcat=inline</arg>
-                  </compilerArgs>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
     <!-- mvn -Pquick test: the plain unit tests. It compiles only changed files. -->
     <profile>
@@ -1261,6 +1226,9 @@
         <it.tags>!core</it.tags>
         <test.sample>false</test.sample>
         <test.timeout>900</test.timeout>
+        <!-- Only here, because each new JDK brings new warnings, which must not fail a user's build. -->
+        <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
+        <maven.javadoc.failOnWarnings>true</maven.javadoc.failOnWarnings>
         <invoker.skip>${skipTests}</invoker.skip>
       </properties>
       <build>
@@ -1280,7 +1248,7 @@
                   <excludeDefaultDirectories>true</excludeDefaultDirectories>
                   <filesets>
                     <fileset>
-                      <directory>${classes.directory}</directory>
+                      <directory>${project.build.outputDirectory}</directory>
                     </fileset>
                     <fileset>
                       <directory>${test.classes.directory}</directory>

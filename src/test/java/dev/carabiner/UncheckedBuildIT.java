@@ -59,15 +59,16 @@ final class UncheckedBuildIT {
     }
 
     @Test
-    void plainRun_rightAfterABuildThatSkipsTests_failsOnAWarning() throws Exception {
-        write("src/main/java/Raw.java", "final class Raw { java.util.List list; }");
+    void compilerWarning_failsOnlyTheSlowRun() throws Exception {
+        write("src/main/java/Faulty.java", "final class Faulty {\n    java.util.List list;\n}\n");
 
-        MavenRun unchecked = maven("-DskipTests", "compile");
-        MavenRun plain = maven("verify");
+        MavenRun plain = maven("compile");
+        MavenRun slow = maven("compile", "-Pslow");
 
-        assertThat(unchecked.status()).as(unchecked.output()).isZero();
-        assertThat(plain.status()).as(plain.output()).isEqualTo(1);
-        assertThat(plain.output()).contains("found raw type", "-Werror");
+        assertThat(plain.status()).as(plain.output()).isZero();
+        assertThat(plain.output()).contains("found raw type");
+        assertThat(slow.status()).as(slow.output()).isEqualTo(1);
+        assertThat(slow.output()).contains("found raw type", "-Werror");
     }
 
     @Test
