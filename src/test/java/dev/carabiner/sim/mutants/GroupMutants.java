@@ -70,6 +70,11 @@ final class GroupMutants {
                     failing("LeadershipTest#leader_thatMissesADeadMemberFirst_stays"),
                     edit("LeaderRules", "&& advantage.get().lasted().compareTo(delay) >= 0", "")),
             Mutant.of(
+                    "two voters stand at the same time",
+                    "Far apart, they would split the vote again and again.",
+                    failing("SeatTest#preVotes_thatCross_letTheHigherIdStandOnlyInItsNextRound"),
+                    edit("Seat", "&& conceded", "&& false")),
+            Mutant.of(
                     "the time-out ignores stalls",
                     "A machine that stalls costs no election.",
                     failing("LeadershipTest#leader_thatIsSilent_isReplacedOnlyAfterThePresentTimeout"),

@@ -87,6 +87,12 @@ public final class Seat {
     /** The index of the first entry of that term. */
     private long ledIndex;
 
+    /**
+     * Whether this seat has granted a pre-vote to a voter with a lower id since it requested its own.
+     * It then does not stand. Far apart, the two would split the vote again and again.
+     */
+    private boolean conceded;
+
     private boolean forcingTerm;
     private boolean sealing;
     private boolean ended;
@@ -183,13 +189,17 @@ public final class Seat {
         if (ended || forcingTerm || Generation.isVacant(to) || isBlockedVote(message)) {
             return;
         }
-        if (message instanceof PreVoteRequest && (awaitsFounder() || timing.tryDelayPreVote(to, message))) {
-            return;
+        if (message instanceof PreVoteRequest) {
+            conceded = false;
+            if (awaitsFounder() || timing.tryDelayPreVote(to, message)) {
+                return;
+            }
         }
         if (message instanceof VoteResponse vote && vote.isGranted()) {
             ledLast = false;
             timing.yieldToCandidate();
         } else if (message instanceof PreVoteResponse preVote && preVote.isGranted()) {
+            conceded |= to.compareTo(self.id()) < 0;
             timing.yieldToCandidate();
         } else if (message instanceof PreVoteResponse && !ledLast) {
             timing.stopYielding(); // The voter with precedence cannot win here, as with a shorter log.
@@ -243,6 +253,9 @@ public final class Seat {
         }
         if (message instanceof PreVoteResponse late && late.isGranted() && late.getTerm() == term) {
             return; // term: that pre-vote was for the election that has now begun.
+        }
+        if (message instanceof PreVoteResponse preVote && preVote.isGranted() && conceded) {
+            return;
         }
         if (message instanceof PreVoteResponse refusal && !refusal.isGranted() && refusal.getTerm() > term + 1) {
             forceTermIfLeaderless(refusal.getTerm()); // term of a refusal

@@ -17,6 +17,7 @@ import io.microraft.model.message.AppendEntriesRequest;
 import io.microraft.model.message.AppendEntriesSuccessResponse;
 import io.microraft.model.message.PreVoteRequest;
 import io.microraft.model.message.RaftMessage;
+import io.microraft.model.message.VoteRequest;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -337,6 +338,40 @@ class SeatTest {
         seat.receive("b", refusal);
         time.pass(Duration.ofSeconds(1));
         isElected(8);
+    }
+
+    @Test
+    void preVotes_thatCross_letTheLowerIdStand() {
+        crossPreVotes(seat, "b");
+
+        assertThat(sent).hasAtLeastOneElementOfType(VoteRequest.class);
+    }
+
+    @Test
+    void preVotes_thatCross_letTheHigherIdStandOnlyInItsNextRound() {
+        Seat higher = seat(new Generation("0/g", 1, List.of("0", "a", "b")), false);
+        crossPreVotes(higher, "0");
+        assertThat(sent).doesNotHaveAnyElementsOfTypes(VoteRequest.class);
+
+        time.pass(Duration.ofSeconds(1));
+        higher.receive("b", RaftMessages.preVoted("0/g/1", new Voter("b"), 1, true));
+
+        assertThat(sent).hasAtLeastOneElementOfType(VoteRequest.class);
+    }
+
+    /** The seat and a rival request pre-votes at the same time, and grant them to each other. */
+    private void crossPreVotes(Seat own, String rival) {
+        own.start("");
+        time.pass(Duration.ofSeconds(1));
+        own.receive(
+                rival,
+                RaftMessages.MODEL
+                        .createPreVoteRequestBuilder()
+                        .setGroupId("0/g/1")
+                        .setSender(new Voter(rival))
+                        .setTerm(1)
+                        .build());
+        own.receive(rival, RaftMessages.preVoted("0/g/1", new Voter(rival), 1, true));
     }
 
     @Test
