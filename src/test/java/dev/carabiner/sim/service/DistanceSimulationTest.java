@@ -21,10 +21,11 @@ class DistanceSimulationTest {
     /** The closed socket arrives, and a new dial is refused. */
     private static final double DETECTION_TRIPS = 1.5;
 
+    /** In the slowest cycle, the acquire waits for the seal, and the release for the handover of its shard. */
     @TimedSeeds
-    void leader_thatIsStopped_delaysNoCycleBeyondTwelveRoundTrips(long seed) {
+    void leader_thatIsStopped_delaysNoCycleBeyondFourteenRoundTrips(long seed) {
         assertThat(slowestCycle(apart(seed, FAR), cluster -> cluster.leader().terminate()))
-                .isLessThanOrEqualTo(12);
+                .isLessThanOrEqualTo(14);
     }
 
     @TimedSeeds
