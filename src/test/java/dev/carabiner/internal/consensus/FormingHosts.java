@@ -30,11 +30,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** The hosts of a {@link FormingSimulation}, each of which starts once, and the groups that they form. */
+/** The hosts of a {@link FormingSimulation} and the groups that they form. */
 final class FormingHosts implements ConsensusListener {
     static final int COUNT = 6;
 
@@ -44,7 +45,8 @@ final class FormingHosts implements ConsensusListener {
     private final SimScheduler scheduler;
     private final SimEngine engine;
     private final List<String> ids;
-    private final List<SimHost> members = new ArrayList<>();
+    private final Map<Integer, SimHost> members = new TreeMap<>();
+    private final Map<Integer, SimContext> contexts = new HashMap<>();
     private final Map<Long, String> groupByGeneration = new HashMap<>();
     private final Set<String> groups = new TreeSet<>();
 
@@ -56,7 +58,7 @@ final class FormingHosts implements ConsensusListener {
         // Any member may have the lowest id.
         this.ids = IntStream.range(0, COUNT)
                 .mapToObj(host -> (char) ('a' + scheduler.random().nextInt(26)) + "" + host)
-                .toList();
+                .collect(Collectors.toCollection(ArrayList::new));
     }
 
     /** Returns the id of the process on a host. */
@@ -64,9 +66,9 @@ final class FormingHosts implements ConsensusListener {
         return ids.get(host);
     }
 
-    /** Returns the members in the order of their starts. */
+    /** Returns the running members, in the order of their hosts. */
     List<SimHost> members() {
-        return members;
+        return List.copyOf(members.values());
     }
 
     /** Returns the groups that have come far enough to serve. */
@@ -83,7 +85,7 @@ final class FormingHosts implements ConsensusListener {
                 .dataDir()
                 .map(path -> new SimDataDirectory(new SimDisk(scheduler), context, random, new JournalListener() {}));
         SimHost member = new SimHost(addresses, context, SimHost.name(host), settings, directory);
-        members.add(member);
+        members.put(host, member);
         context.run(() -> {
             var unused = member.start(new ConsensusEnvironment(context, context, random, LogLimits.DEFAULT, this));
         });
@@ -102,6 +104,7 @@ final class FormingHosts implements ConsensusListener {
         scheduler.note("start " + id(host));
         SimContext context = scheduler.context(id(host));
         var unused = engine.join(id(host), context);
+        contexts.put(host, context);
         return context;
     }
 
@@ -111,6 +114,28 @@ final class FormingHosts implements ConsensusListener {
             start(host, settings);
             scheduler.runFor(scheduler.between(Duration.ZERO, Duration.ofMillis(300)));
         }
+    }
+
+    /** Stalls a member whose peers have extended their timeouts, so that its connections last. */
+    void stall(int host, Duration span) {
+        SimContext context = Objects.requireNonNull(contexts.get(host));
+        context.pause();
+        scheduler.world().runAfter(span, context::resume);
+    }
+
+    /** Cuts each of these hosts off from each other one, and ends every other cut. */
+    void separate(int... hosts) {
+        network.heal();
+        for (int from : hosts) {
+            IntStream.of(hosts).filter(to -> to != from).forEach(to -> network.cutOneWay(id(from), id(to)));
+        }
+    }
+
+    void kill(int host) {
+        scheduler.note("kill " + id(host));
+        engine.kill(id(host));
+        members.remove(host);
+        ids.set(host, id(host) + "'");
     }
 
     /** Cuts these hosts off from all others, also before they start. */

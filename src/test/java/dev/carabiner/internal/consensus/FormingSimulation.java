@@ -15,12 +15,12 @@ import java.util.stream.IntStream;
 
 /**
  * Members start in ways for which the manual promises a single group, with round trips of up to
- * 240 ms and late hellos. No member ends here, so the checks are stricter than those of the
+ * 240 ms and late hellos. So the checks are stricter than those of the
  * {@link GroupSimulation}:
  *
  * <ul>
  *   <li><b>SecondGroup</b>: only one group ever comes to serve.
- *   <li><b>FalseProof</b>: no member advises {@code --begin-anew}.
+ *   <li><b>FalseProof</b>: no member advises {@code --begin-anew} while all voters run.
  *   <li><b>StoredGroup</b>: a member whose start is refused leaves no group in its directory.
  *   <li><b>Stuck</b>: without a cut, the group serves all members.
  * </ul>
@@ -53,7 +53,9 @@ final class FormingSimulation {
             FormingSimulation::rejectTheSpares,
             FormingSimulation::rejectAVoter,
             FormingSimulation::startWithOtherSettings,
-            FormingSimulation::startBesideAnOldRelease);
+            FormingSimulation::startBesideAnOldRelease,
+            FormingSimulation::restartBesideTheLastVoter,
+            FormingSimulation::returnToTheLastVoter);
 
     private final Consumer<FormingSimulation> scenario;
     /** Alternates between the two forms of a scenario that has two. */
@@ -150,6 +152,7 @@ final class FormingSimulation {
         serveAlone(listing(AUTO, 0));
         hosts.start(1, listing(AUTO, 0));
         awaitService();
+        scheduler.runFor(CUT); // Until the second member votes.
         // Outside strict mode, a refusal counts as the end of a member without a directory.
         hosts.addresses.cutsReject(durable);
         hosts.cutOff(1);
@@ -218,6 +221,45 @@ final class FormingSimulation {
         hosts.startOutdated(0, listing(AUTO, 0));
         hosts.start(1, Settings.of(2, AUTO).with("cluster.vote", false));
         startRefused(listing(AUTO, 0, 1));
+    }
+
+    /** In the variant, the voter stalls between its hellos and its first announcement. */
+    private void restartBesideTheLastVoter() {
+        Settings settings = loseTwoVoters();
+        if (variant) {
+            hosts.network.weather(Weather.FAIR);
+            hosts.network.mesh().lateHellos(0);
+            IntStream.of(1, 2, 3).forEach(host -> hosts.start(host, settings));
+            scheduler.runFor(Duration.ofMillis(10));
+            hosts.stall(0, Duration.ofSeconds(1));
+        } else {
+            hosts.startTogether(settings, 1, 2, 3);
+        }
+        scheduler.runFor(CUT);
+    }
+
+    /** The restarted members give the group up during a cut. They meet its voter again, and then each other. */
+    private void returnToTheLastVoter() {
+        hosts.startTogether(loseTwoVoters(), 1, 2, 3);
+        scheduler.runFor(CUT);
+        hosts.addresses.cutsReject(true);
+        hosts.separate(0, 1, 2, 3);
+        scheduler.runFor(CUT.multipliedBy(2));
+        hosts.separate(1, 2, 3);
+        scheduler.runFor(CUT);
+        hosts.network.heal();
+        scheduler.runFor(CUT);
+    }
+
+    /** Three of the four hosts are enough for an empty group, but have to wait for an operator then. */
+    private Settings loseTwoVoters() {
+        Settings settings = Settings.of(4, THREE);
+        hosts.startTogether(settings, 0, 1, 2);
+        awaitService();
+        hosts.kill(1);
+        hosts.kill(2);
+        scheduler.runFor(scheduler.between(Duration.ZERO, CUT));
+        return settings;
     }
 
     private Settings listing(VoterPlan plan, int... listed) {

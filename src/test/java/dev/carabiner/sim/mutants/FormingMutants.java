@@ -103,6 +103,10 @@ final class FormingMutants {
                             "private boolean knowsOfGroup() {",
                             "private boolean knowsOfGroup() { if (true) return false;")),
             Mutant.of(
+                    "members form a group before a connected voter has spoken",
+                    "It may have the last copy of the registers.",
+                    edit("Joining", "connected.stream().noneMatch(this::mayYetAnnounce)", "true")),
+            Mutant.of(
                     "a member without a vote forms a group",
                     "It waits for a voter.",
                     edit("Joining", "votingStatus == VotingStatus.ELIGIBLE &&", "")),

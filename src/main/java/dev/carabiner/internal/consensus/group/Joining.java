@@ -15,7 +15,9 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -29,6 +31,9 @@ public final class Joining {
     /** How long a member forms no group after an announcement. Joining may take that long. */
     private static final Duration FORMING_DELAY = Duration.ofSeconds(2);
 
+    /** How long a member that has just connected may take to announce its group, stalls included. */
+    private static final Duration ANNOUNCEMENT_TIMEOUT = Duration.ofSeconds(2);
+
     private final String self;
     private final VoterPlan plan;
     private final PeerConnections peers;
@@ -37,6 +42,8 @@ public final class Joining {
     private final PacketSender sender;
     private final Consumer<Packet.Start> starter;
     private final Forming forming;
+    /** When this member, while fresh, first saw each of its connections. */
+    private final Map<String, Long> connectedNanos = new HashMap<>();
 
     /** Whether an operator has allowed this member to form the first group alone. */
     private boolean formsAlone;
@@ -174,6 +181,7 @@ public final class Joining {
         int founders = peers.founderCount();
         Predicate<String> isFounder = id -> founders == 0 || peers.isFounder(id);
         Collection<String> connected = peers.connected();
+        connected.forEach(id -> connectedNanos.putIfAbsent(id, ticker.nanoTime()));
         boolean entitled = formsAlone || (peers.mayForm() && isFounder.test(self));
         boolean mayForm = votingStatus == VotingStatus.ELIGIBLE && entitled && !knowsOfGroup();
         if (mayForm) {
@@ -194,7 +202,10 @@ public final class Joining {
                 .toList();
         // A member that forms a group alone must be sure that all connected members are fresh.
         boolean alone = formsAlone || !plan.strict();
-        boolean sure = peers.hasFinishedDiscovery() && (!alone || others.fresh().containsAll(connected));
+        boolean sure = peers.hasFinishedDiscovery()
+                && (alone
+                        ? others.fresh().containsAll(connected)
+                        : connected.stream().noneMatch(this::mayYetAnnounce));
         forming.tick(
                 formsAlone ? List.of() : partners,
                 alone ? 1 : plan.neededToForm(founders),
@@ -203,6 +214,13 @@ public final class Joining {
                 ticker.nanoTime(),
                 ticker.wallMillis());
         forming.alone().ifPresent(this::bootstrap);
+    }
+
+    /** A voter announces its group only at its next tick, and forming can be quicker. */
+    private boolean mayYetAnnounce(String id) {
+        long now = ticker.nanoTime();
+        return !others.fresh().contains(id)
+                && now - connectedNanos.getOrDefault(id, now) < ANNOUNCEMENT_TIMEOUT.toNanos();
     }
 
     /** Starts the first generation of a new group, with empty registers, at all its voters. */
@@ -232,6 +250,7 @@ public final class Joining {
     }
 
     public void onDisconnected(String peer) {
+        connectedNanos.remove(peer);
         forming.onDisconnected(peer);
     }
 }
