@@ -441,6 +441,21 @@ final class ArchitectureTest {
             .orShould()
             .callConstructor(java.util.Random.class);
 
+    /** Simulations also run the host of the consensus and its journal, though not a real disk. */
+    @ArchTest
+    static final ArchRule THE_CONSENSUS_READS_NO_SYSTEM_CLOCK = noClasses()
+            .that()
+            .resideInAPackage(CONSENSUS + "..")
+            .and()
+            .haveNameNotMatching(".*\\.(FileDisk|JournalMonitor)")
+            .should()
+            .callMethod(System.class, "nanoTime")
+            .orShould()
+            .callMethod(System.class, "currentTimeMillis")
+            .orShould()
+            .dependOnClassesThat()
+            .haveSimpleName("SystemTicker");
+
     private static DescribedPredicate<JavaClass> aValueOfVertx() {
         return DescribedPredicate.<JavaClass>describe("values", type -> Stream.of(
                                 io.vertx.core.Future.class,
