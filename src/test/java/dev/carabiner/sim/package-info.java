@@ -10,7 +10,8 @@
  * {@link dev.carabiner.sim.SimRegister}, {@link dev.carabiner.sim.SimBus},
  * {@link dev.carabiner.sim.SimHints} and {@link dev.carabiner.sim.SimEngine}, each with its
  * own faults. {@link dev.carabiner.sim.SimDirectories} gives each host a
- * {@link dev.carabiner.sim.SimDisk}, from which its next member starts.
+ * {@link dev.carabiner.sim.SimDisk}, from which its next member starts. In a
+ * {@link dev.carabiner.sim.SimGroup}, the members keep the registers by the real consensus.
  */
 @NullMarked
 package dev.carabiner.sim;
