@@ -73,7 +73,7 @@ final class GroupMutants {
                     "two voters stand at the same time",
                     "Far apart, they would split the vote again and again.",
                     failing("SeatTest#preVotes_thatCross_letTheHigherIdStandOnlyInItsNextRound"),
-                    edit("Seat", "&& conceded", "&& false")),
+                    edit("Seat", "&& timing.trySitOut()", "&& false")),
             Mutant.of(
                     "the time-out ignores stalls",
                     "A machine that stalls costs no election.",

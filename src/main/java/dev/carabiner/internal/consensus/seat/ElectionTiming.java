@@ -56,6 +56,11 @@ final class ElectionTiming {
     private long preVoteAfterNanos;
     private int contactTerm;
 
+    /** Whether the seat has granted a pre-vote to a rival with precedence since it requested its own. */
+    private boolean conceded;
+    /** The first term in which it may concede again. A rival that cannot win must not block it. */
+    private int concedesFromTerm;
+
     /** @param needsLeader whether the seat still runs, and knows no leader */
     ElectionTiming(
             SeatState state, ConsensusEnvironment environment, SeatListener listener, BooleanSupplier needsLeader) {
@@ -141,6 +146,26 @@ final class ElectionTiming {
         delayedPreVotes.clear();
         preVoteAfterNanos =
                 Math.max(preVoteAfterNanos, clock.elapsedNanos() + roundTrips(2).toNanos());
+    }
+
+    void onPreVoteRequested() {
+        conceded = false;
+    }
+
+    /** Of two voters that request pre-votes at the same time, the one with the lower id has precedence. */
+    void onPreVoteGranted(String self, String rival) {
+        conceded |= rival.compareTo(self) < 0 && state.term() >= concedesFromTerm;
+    }
+
+    /**
+     * Gives up this round of pre-votes if the seat has conceded it, and returns whether it did. Far
+     * apart, the two rivals would otherwise split the vote again and again.
+     */
+    boolean trySitOut() {
+        if (conceded) {
+            concedesFromTerm = state.term() + 1;
+        }
+        return conceded;
     }
 
     /** Lets all other voters stand before a leader that has stepped down. */

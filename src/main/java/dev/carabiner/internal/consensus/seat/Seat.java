@@ -87,12 +87,6 @@ public final class Seat {
     /** The index of the first entry of that term. */
     private long ledIndex;
 
-    /**
-     * Whether this seat has granted a pre-vote to a voter with a lower id since it requested its own.
-     * It then does not stand. Far apart, the two would split the vote again and again.
-     */
-    private boolean conceded;
-
     private boolean forcingTerm;
     private boolean sealing;
     private boolean ended;
@@ -190,7 +184,7 @@ public final class Seat {
             return;
         }
         if (message instanceof PreVoteRequest) {
-            conceded = false;
+            timing.onPreVoteRequested();
             if (awaitsFounder() || timing.tryDelayPreVote(to, message)) {
                 return;
             }
@@ -199,7 +193,7 @@ public final class Seat {
             ledLast = false;
             timing.yieldToCandidate();
         } else if (message instanceof PreVoteResponse preVote && preVote.isGranted()) {
-            conceded |= to.compareTo(self.id()) < 0;
+            timing.onPreVoteGranted(self.id(), to);
             timing.yieldToCandidate();
         } else if (message instanceof PreVoteResponse && !ledLast) {
             timing.stopYielding(); // The voter with precedence cannot win here, as with a shorter log.
@@ -254,7 +248,7 @@ public final class Seat {
         if (message instanceof PreVoteResponse late && late.isGranted() && late.getTerm() == term) {
             return; // term: that pre-vote was for the election that has now begun.
         }
-        if (message instanceof PreVoteResponse preVote && preVote.isGranted() && conceded) {
+        if (message instanceof PreVoteResponse preVote && preVote.isGranted() && timing.trySitOut()) {
             return;
         }
         if (message instanceof PreVoteResponse refusal && !refusal.isGranted() && refusal.getTerm() > term + 1) {

@@ -342,6 +342,7 @@ class SeatTest {
 
     @Test
     void preVotes_thatCross_letTheLowerIdStand() {
+        seat.start("");
         crossPreVotes(seat, "b");
 
         assertThat(sent).hasAtLeastOneElementOfType(VoteRequest.class);
@@ -350,18 +351,17 @@ class SeatTest {
     @Test
     void preVotes_thatCross_letTheHigherIdStandOnlyInItsNextRound() {
         Seat higher = seat(new Generation("0/g", 1, List.of("0", "a", "b")), false);
+        higher.start("");
         crossPreVotes(higher, "0");
         assertThat(sent).doesNotHaveAnyElementsOfTypes(VoteRequest.class);
 
-        time.pass(Duration.ofSeconds(1));
-        higher.receive("b", RaftMessages.preVoted("0/g/1", new Voter("b"), 1, true));
+        crossPreVotes(higher, "0");
 
         assertThat(sent).hasAtLeastOneElementOfType(VoteRequest.class);
     }
 
     /** The seat and a rival request pre-votes at the same time, and grant them to each other. */
     private void crossPreVotes(Seat own, String rival) {
-        own.start("");
         time.pass(Duration.ofSeconds(1));
         own.receive(
                 rival,
