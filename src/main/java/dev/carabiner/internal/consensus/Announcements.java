@@ -26,7 +26,7 @@ record Announcements(
         Resumption resumption) {
 
     /** Sends an announcement, if this member knows a generation. */
-    void send(Optional<Seat> seat, Optional<String> leader) {
+    void send(Optional<Seat> seat, Optional<String> leader, long nowNanos) {
         generations.present().ifPresent(present -> {
             Packet.Announcement announcement = new Packet.Announcement(
                     present,
@@ -46,8 +46,8 @@ record Announcements(
             boolean all = seat.isPresent()
                     || !generations.hasCommitted()
                     || (leader.isEmpty() && (present.hasDurableVoter() || VoterIds.isDurable(self)));
-            // A fresh member may know the address of no voter.
-            Stream<String> fresh = leader.isPresent() ? others.fresh().stream() : Stream.empty();
+            // A fresh member may know the address of no voter. It is told of a group that still has one.
+            Stream<String> fresh = others.hasReachableVoter(nowNanos) ? others.fresh().stream() : Stream.empty();
             Collection<String> to = all
                     ? peers.connected()
                     : Stream.concat(present.members(), fresh).distinct().toList();

@@ -526,7 +526,7 @@ public final class Consensus {
     }
 
     private void announce() {
-        announcements.send(seat, leader());
+        announcements.send(seat, leader(), now());
     }
 
     /** Stops this member's part. Its operations end as unknown if they were sent, else refused. */
