@@ -31,7 +31,7 @@ public final class Joining {
     /** How long a member forms no group after an announcement. Joining may take that long. */
     private static final Duration FORMING_DELAY = Duration.ofSeconds(2);
 
-    /** How long a member that has just connected may take to announce its group, stalls included. */
+    /** How long a member that has just connected may take to announce its group. */
     private static final Duration ANNOUNCEMENT_TIMEOUT = Duration.ofSeconds(2);
 
     private final String self;
@@ -103,7 +103,7 @@ public final class Joining {
             forming.onRecalled(from, recall.number());
         } else if (packet instanceof Packet.PromiseReturned returned) {
             forming.onReturned(from, returned.number());
-        } else if (packet instanceof Packet.Proposal proposal && !knowsOfGroup()) {
+        } else if (packet instanceof Packet.Proposal proposal && !knowsOfGroup() && !awaitsAnnouncement()) {
             forming.onProposal(from, proposal.number(), proposal.group(), now);
         } else if (packet instanceof Packet.ProposalAccepted accepted && !knowsOfGroup()) {
             forming.onAccepted(from, accepted.group()).ifPresent(this::bootstrap);
@@ -202,10 +202,8 @@ public final class Joining {
                 .toList();
         // A member that forms a group alone must be sure that all connected members are fresh.
         boolean alone = formsAlone || !plan.strict();
-        boolean sure = peers.hasFinishedDiscovery()
-                && (alone
-                        ? others.fresh().containsAll(connected)
-                        : connected.stream().noneMatch(this::mayYetAnnounce));
+        boolean sure =
+                peers.hasFinishedDiscovery() && (alone ? others.fresh().containsAll(connected) : !awaitsAnnouncement());
         forming.tick(
                 formsAlone ? List.of() : partners,
                 alone ? 1 : plan.neededToForm(founders),
@@ -217,10 +215,11 @@ public final class Joining {
     }
 
     /** A voter announces its group only at its next tick, and forming can be quicker. */
-    private boolean mayYetAnnounce(String id) {
+    private boolean awaitsAnnouncement() {
         long now = ticker.nanoTime();
-        return !others.fresh().contains(id)
-                && now - connectedNanos.getOrDefault(id, now) < ANNOUNCEMENT_TIMEOUT.toNanos();
+        return peers.connected().stream()
+                .anyMatch(id -> !others.fresh().contains(id)
+                        && now - connectedNanos.getOrDefault(id, now) < ANNOUNCEMENT_TIMEOUT.toNanos());
     }
 
     /** Starts the first generation of a new group, with empty registers, at all its voters. */
