@@ -4,14 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.consensus.journal.JournalFile;
 import dev.carabiner.internal.consensus.voters.VoterPlan;
+import dev.carabiner.sim.service.Hushed;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A durable voter that is away while the group shrinks and grows keeps its part in the quorum. */
-final class AbsentVoterTest {
+final @ExtendWith(Hushed.class) class AbsentVoterTest {
     private static final VoterPlan THREE = new VoterPlan(3, true);
     private static final VoterPlan FIVE = new VoterPlan(5, true);
 

@@ -16,14 +16,17 @@ import dev.carabiner.internal.consensus.storage.JournalStorage;
 import dev.carabiner.internal.consensus.voters.VoterPlan;
 import dev.carabiner.sim.SimNetwork;
 import dev.carabiner.sim.SimScheduler;
+import dev.carabiner.sim.service.Hushed;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Single stories of members with data directories. All checks of {@link PowerHistory} apply. */
+@ExtendWith(Hushed.class)
 class DurableClusterTest {
     private static final VoterPlan THREE = new VoterPlan(3, true);
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Members start in ways for which the manual promises a single group, with round trips of up to
@@ -22,7 +23,7 @@ import java.util.stream.IntStream;
  *   <li><b>SecondGroup</b>: only one group ever comes to serve.
  *   <li><b>FalseProof</b>: no member advises {@code --begin-anew} while all voters run.
  *   <li><b>StoredGroup</b>: a member whose start is refused leaves no group in its directory.
- *   <li><b>Stuck</b>: without a cut, the group serves all members.
+ *   <li><b>Stuck</b>: without a cut, the group serves all members, or they name its last voter.
  * </ul>
  */
 final class FormingSimulation {
@@ -55,7 +56,10 @@ final class FormingSimulation {
             FormingSimulation::startWithOtherSettings,
             FormingSimulation::startBesideAnOldRelease,
             FormingSimulation::restartBesideTheLastVoter,
-            FormingSimulation::returnToTheLastVoter);
+            FormingSimulation::returnToTheLastVoter,
+            FormingSimulation::stallTheLastVoter,
+            FormingSimulation::guessABusyMember,
+            FormingSimulation::learnASeedThatHasRefused);
 
     private final Consumer<FormingSimulation> scenario;
     /** Alternates between the two forms of a scenario that has two. */
@@ -112,6 +116,7 @@ final class FormingSimulation {
     }
 
     private void loseTheFirstConnection() {
+        useASlowNetwork();
         serveAlone(listing(AUTO, 0));
         SimHost second = hosts.start(1, listing(AUTO, 0));
         scheduler.runUntil("a connection", SERVICE_TIMEOUT, () -> second.mesh().isConnected(hosts.id(0)));
@@ -129,9 +134,28 @@ final class FormingSimulation {
         awaitService();
     }
 
+    private void learnASeedThatHasRefused() {
+        SimHost waiting = hosts.start(1, listing(AUTO, 0));
+        waiting.mesh().expectAddresses();
+        scheduler.runFor(CUT);
+        SimHost running = hosts.start(0, listing(AUTO, 0));
+        scheduler.runUntil("a group", SERVICE_TIMEOUT, running::isReady);
+        waiting.mesh().seek(List.of(SimHost.name(0)));
+        awaitService();
+    }
+
+    /** The running member misses the first handshake, but responds before the search is over. */
+    private void guessABusyMember() {
+        useASlowNetwork();
+        serveAlone(listing(AUTO).onLoopback());
+        hosts.stall(0, Duration.ofMillis(2_500));
+        hosts.start(1, listing(AUTO).onLoopback());
+        awaitService();
+    }
+
     /** Only the running member learns the address of the other. */
     private void endTheSearchDuringAHandshake() {
-        hosts.network.weather(new Weather(0, 0, LONGEST_DELAY, LONGEST_DELAY));
+        useASlowNetwork();
         serveAlone(listing(AUTO));
         SimHost second = hosts.start(1, listing(AUTO));
         second.mesh().expectAddresses();
@@ -149,12 +173,12 @@ final class FormingSimulation {
     }
 
     private void cutTwoMembersApart() {
-        serveAlone(listing(AUTO, 0));
-        hosts.start(1, listing(AUTO, 0));
-        awaitService();
-        scheduler.runFor(CUT); // Until the second member votes.
         // Outside strict mode, a refusal counts as the end of a member without a directory.
-        hosts.addresses.cutsReject(durable);
+        Settings settings = variant ? withDirectory(Settings.of(1, AUTO)) : Settings.of(1, AUTO);
+        hosts.addresses.cutsReject(variant);
+        serveAlone(settings);
+        hosts.start(1, settings);
+        scheduler.runFor(CUT); // Until the second member votes.
         hosts.cutOff(1);
         healLater();
     }
@@ -223,18 +247,34 @@ final class FormingSimulation {
         startRefused(listing(AUTO, 0, 1));
     }
 
-    /** In the variant, the voter stalls between its hellos and its first announcement. */
     private void restartBesideTheLastVoter() {
-        Settings settings = loseTwoVoters();
-        if (variant) {
-            hosts.network.weather(Weather.FAIR);
-            hosts.network.mesh().lateHellos(0);
-            IntStream.of(1, 2, 3).forEach(host -> hosts.start(host, settings));
-            scheduler.runFor(Duration.ofMillis(10));
-            hosts.stall(0, Duration.ofSeconds(1));
-        } else {
-            hosts.startTogether(settings, 1, 2, 3);
+        hosts.startTogether(loseTwoVoters(), 1, 2, 3);
+        scheduler.runFor(CUT);
+        SimHost unlisted = hosts.start(4, listing(THREE, 3));
+        scheduler.runFor(CUT);
+        if (unlisted.consensus().status().survivors().isEmpty()) {
+            violations.add("Stuck: a member that lists no voter names none to begin anew with");
         }
+    }
+
+    /**
+     * The voter stalls between its hellos and its first announcement. Only the proposer reaches it,
+     * or, in the variant, only the others do.
+     */
+    private void stallTheLastVoter() {
+        Settings settings = loseTwoVoters();
+        useAQuickNetwork();
+        hosts.addresses.cutsReject(true);
+        String proposer =
+                Stream.of(1, 2, 3).map(hosts::id).min(String::compareTo).orElseThrow();
+        for (int host = 1; host <= 3; host++) {
+            if (hosts.id(host).equals(proposer) == variant) {
+                hosts.network.cutOneWay(hosts.id(host), hosts.id(0));
+            }
+            hosts.start(host, settings);
+        }
+        scheduler.runFor(Duration.ofMillis(10));
+        hosts.stall(0, Duration.ofSeconds(1));
         scheduler.runFor(CUT);
     }
 
@@ -245,6 +285,7 @@ final class FormingSimulation {
         hosts.addresses.cutsReject(true);
         hosts.separate(0, 1, 2, 3);
         scheduler.runFor(CUT.multipliedBy(2));
+        useAQuickNetwork();
         hosts.separate(1, 2, 3);
         scheduler.runFor(CUT);
         hosts.network.heal();
@@ -260,6 +301,15 @@ final class FormingSimulation {
         hosts.kill(2);
         scheduler.runFor(scheduler.between(Duration.ZERO, CUT));
         return settings;
+    }
+
+    private void useAQuickNetwork() {
+        hosts.network.weather(Weather.FAIR);
+        hosts.network.mesh().lateHellos(0);
+    }
+
+    private void useASlowNetwork() {
+        hosts.network.weather(new Weather(0, 0, LONGEST_DELAY, LONGEST_DELAY));
     }
 
     private Settings listing(VoterPlan plan, int... listed) {

@@ -16,6 +16,7 @@ import dev.carabiner.internal.consensus.storage.JournalContent;
 import dev.carabiner.internal.consensus.voters.VoterPlan;
 import dev.carabiner.sim.SimNetwork;
 import dev.carabiner.sim.SimScheduler;
+import dev.carabiner.sim.service.Hushed;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,11 +24,12 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Single stories of what operators do on purpose. All checks of {@link PowerHistory} apply. */
-final class OrderlyRestartTest {
+final @ExtendWith(Hushed.class) class OrderlyRestartTest {
     private static final VoterPlan THREE = new VoterPlan(3, true);
 
     private final SimScheduler scheduler = new SimScheduler(1);

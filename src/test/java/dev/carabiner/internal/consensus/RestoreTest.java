@@ -7,12 +7,14 @@ import dev.carabiner.internal.consensus.journal.JournalFile;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.storage.JournalContent;
 import dev.carabiner.internal.consensus.voters.VoterPlan;
+import dev.carabiner.sim.service.Hushed;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A majority of the directories is restored from a backup, while all members take tokens. */
-final class RestoreTest {
+final @ExtendWith(Hushed.class) class RestoreTest {
     private static final VoterPlan THREE = new VoterPlan(3, true);
 
     /** A cluster, and the backup that was made right after its start. */

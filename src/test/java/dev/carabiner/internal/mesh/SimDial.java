@@ -12,10 +12,6 @@ final class SimDial {
     private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(Mesh.CONNECT_TIMEOUT_MILLIS);
     private static final Duration HANDSHAKE_TIMEOUT = Duration.ofMillis(Mesh.HANDSHAKE_TIMEOUT_MILLIS);
 
-    // Shared, because a stack trace costs more than a simulated dial.
-    private static final ConnectException REFUSED = new ConnectException("Connection refused");
-    private static final ConnectException TIMED_OUT = new ConnectTimeoutException("connection timed out");
-
     private final SimNetwork network;
     private final SimMeshAccess dialler;
     private final SimMeshAccess listener;
@@ -33,8 +29,9 @@ final class SimDial {
         Promise<String> outcome = Promise.promise();
         Duration roundTrip = addresses.roundTrip(dialler.id(), address);
         switch (addresses.respond(dialler.id(), address)) {
-            case SILENT -> dialler.context.runAfter(CONNECT_TIMEOUT, () -> outcome.fail(TIMED_OUT));
-            case REFUSED -> dialler.context.runAfter(roundTrip, () -> outcome.fail(REFUSED));
+            case SILENT ->
+                dialler.context.runAfter(CONNECT_TIMEOUT, () -> outcome.fail(new ConnectTimeoutException("timed out")));
+            case REFUSED -> dialler.context.runAfter(roundTrip, () -> outcome.fail(new ConnectException("refused")));
             case ACCEPTED -> {
                 SimMeshAccess listener = addresses.listenerAt(address).orElseThrow();
                 dialler.context.runAfter(roundTrip, new SimDial(addresses.network, dialler, listener, outcome)::greet);

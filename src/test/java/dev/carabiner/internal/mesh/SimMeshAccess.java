@@ -62,9 +62,7 @@ public final class SimMeshAccess implements MeshAccess {
         this.heartbeats = new Heartbeats(heartbeat, timeout, context.nanoTime());
         this.refused = new RefusedMembers(context);
         this.seeds = new Seeds(
-                options.cluster().join().stream()
-                        .map(join -> new MeshSettings.Seed(new Endpoint(join.host(), SimAddresses.PORT), false))
-                        .toList(),
+                seedsOf(options.cluster()),
                 name -> Future.succeededFuture(addresses.resolve(name)),
                 this::incarnationAt,
                 other -> other.equals(id()) || peers.containsKey(other),
@@ -74,6 +72,16 @@ public final class SimMeshAccess implements MeshAccess {
         wires.onOpened(id(), this::opened);
         wires.onClosed(id(), this::closed);
         context.run(this::tick);
+    }
+
+    /** On loopback, the first host stands for the ports that a member without a list guesses. */
+    private static List<MeshSettings.Seed> seedsOf(CarabinerOptions.Cluster cluster) {
+        if (cluster.join().isEmpty() && cluster.isLoopback()) {
+            return List.of(new MeshSettings.Seed(new Endpoint("n0", SimAddresses.PORT), true));
+        }
+        return cluster.join().stream()
+                .map(join -> new MeshSettings.Seed(new Endpoint(join.host(), SimAddresses.PORT), false))
+                .toList();
     }
 
     String id() {

@@ -88,6 +88,14 @@ final class FormingMutants {
                     "Its timeout counts from then.",
                     edit("Seeds", "expecting = false; sinceNanos = nowNanos;", "expecting = false;")),
             Mutant.of(
+                    "a seed that Hazelcast names is not dialled again",
+                    "A member may have started there since.",
+                    edit("Seeds", "state.dialled = false;", "")),
+            Mutant.of(
+                    "a guessed address is dialled only once",
+                    "A member on a busy host can miss a handshake.",
+                    edit("Seeds", "state.dials >= GUESS_DIAL_LIMIT", "true")),
+            Mutant.of(
                     "a member forms alone beside one that is not known to be fresh",
                     "That one may have a group.",
                     edit("Joining", "others.fresh().containsAll(connected)", "true")),
@@ -103,9 +111,17 @@ final class FormingMutants {
                             "private boolean knowsOfGroup() {",
                             "private boolean knowsOfGroup() { if (true) return false;")),
             Mutant.of(
-                    "members form a group before a connected voter has spoken",
+                    "a member proposes a group before a connected voter has spoken",
                     "It may have the last copy of the registers.",
-                    edit("Joining", "connected.stream().noneMatch(this::mayYetAnnounce)", "true")),
+                    edit("Joining", ": !awaitsAnnouncement()", ": true")),
+            Mutant.of(
+                    "a member accepts a group before a connected voter has spoken",
+                    "The proposer may not reach that voter.",
+                    edit("Joining", "&& !awaitsAnnouncement()", "")),
+            Mutant.of(
+                    "new members form an empty group beside the last voter",
+                    "They wait for an operator.",
+                    edit("Joining", "plan.strict() && keeper.isPresent()", "false")),
             Mutant.of(
                     "a member without a vote forms a group",
                     "It waits for a voter.",

@@ -42,11 +42,6 @@ final class GroupMutants {
                             "others.count(present, id -> others.isOut(present, id))",
                             "others.count(present, others::hasEnded)")),
             Mutant.of(
-                    "a member forms alone before it has heard the others",
-                    "One of them may know a group.",
-                    failing("GroupChangeTest#formAlone_besideARunningGroup_joinsIt"),
-                    edit("Joining", "others.fresh().containsAll(connected)", "true")),
-            Mutant.of(
                     "members form a group without a join list",
                     "A partition may hide the group that runs.",
                     failing("GroupChangeTest#threeNewMembers_behindAPartitionWithoutAJoinList_waitForTheGroup"),
@@ -84,11 +79,6 @@ final class GroupMutants {
                     "Its write is not forwarded.",
                     failing("LeadershipTest#compareAndSetAsLeader_ofAFollower_isNotForwarded"),
                     edit("Consensus", "this::proposeAsLeader", "operations::begin")),
-            Mutant.of(
-                    "new members form an empty group beside the last voter",
-                    "They wait for an operator.",
-                    failing("GroupChangeTest#lastVoter_thatMayLackCommits_waitsForAnOperator"),
-                    edit("Joining", "plan.strict() && keeper.isPresent()", "false")),
             Mutant.of(
                     "a voter goes on alone behind a seal that did not need it",
                     "The others may have gone on.",

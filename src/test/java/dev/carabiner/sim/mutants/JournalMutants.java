@@ -125,10 +125,6 @@ final class JournalMutants {
                             "Generation first = Generation.continuing(",
                             "boolean unused = storage.save(generations); Generation first = Generation.continuing(")),
             Mutant.of(
-                    "a refused dial ends a durable voter",
-                    "It comes back with its seat.",
-                    edit("OtherMembers", "!VoterIds.isDurable(id) && peers.hasEnded(id)", "peers.hasEnded(id)")),
-            Mutant.of(
                     "silence ends a durable voter",
                     "It may have commits that the others lack.",
                     edit("QuorumLossPolicy", "!VoterIds.isDurable(id) &&", "")),

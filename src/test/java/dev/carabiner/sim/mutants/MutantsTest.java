@@ -112,7 +112,10 @@ class MutantsTest {
     @Test
     @Tag("slow")
     void everyMutantOfForming_isCaughtWithinFiftySeeds() {
-        assertThat(MutantReport.of(FormingMutants.ALL, 50).survivors()).isEmpty();
+        assertThat(MutantReport.of(FormingMutants.ALL, 50).outcomes())
+                .allSatisfy((mutant, caught) -> assertThat(caught.flatMap(MutantHunt.Catch::seed))
+                        .as(mutant.name())
+                        .hasValueSatisfying(seed -> assertThat(seed).isBetween(1L, 50L)));
     }
 
     @Test
