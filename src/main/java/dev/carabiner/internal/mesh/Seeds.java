@@ -244,6 +244,9 @@ final class Seeds {
                 })
                 .onComplete(outcome -> {
                     state.dialling = false;
+                    if (outcome.failed() && nowNanos - sinceNanos < 0) {
+                        return; // The dial began before the cluster named its members, so the next tick repeats it.
+                    }
                     state.dials++;
                     state.finding = Finding.of(outcome);
                     boolean listens = outcome.failed() && !Mesh.isRefused(outcome.cause());

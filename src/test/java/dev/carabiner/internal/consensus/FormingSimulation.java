@@ -59,7 +59,8 @@ final class FormingSimulation {
             FormingSimulation::returnToTheLastVoter,
             FormingSimulation::stallTheLastVoter,
             FormingSimulation::guessABusyMember,
-            FormingSimulation::learnASeedThatHasRefused);
+            FormingSimulation::learnASeedThatHasFailed,
+            FormingSimulation::learnASeedDuringASilentDial);
 
     private final Consumer<FormingSimulation> scenario;
     /** Alternates between the two forms of a scenario that has two. */
@@ -134,12 +135,28 @@ final class FormingSimulation {
         awaitService();
     }
 
-    private void learnASeedThatHasRefused() {
+    private void learnASeedDuringASilentDial() {
+        useASlowNetwork();
+        serveAlone(listing(AUTO, 0));
+        hosts.addresses.cutsReject(false);
+        hosts.cutOff(1);
+        SimHost second = hosts.start(1, listing(AUTO, 0));
+        second.mesh().expectAddresses();
+        scheduler.runFor(Duration.ofMillis(500));
+        hosts.network.heal();
+        second.mesh().seek(List.of(SimHost.name(0)));
+        awaitService();
+    }
+
+    private void learnASeedThatHasFailed() {
         SimHost waiting = hosts.start(1, listing(AUTO, 0));
         waiting.mesh().expectAddresses();
         scheduler.runFor(CUT);
         SimHost running = hosts.start(0, listing(AUTO, 0));
-        scheduler.runUntil("a group", SERVICE_TIMEOUT, running::isReady);
+        scheduler.runUntil(
+                "a group, or a lucky dial",
+                SERVICE_TIMEOUT,
+                () -> running.isReady() || running.mesh().isConnected(hosts.id(1)));
         waiting.mesh().seek(List.of(SimHost.name(0)));
         awaitService();
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.carabiner.Warnings;
 import dev.carabiner.internal.mesh.MeshSettings.Seed;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.net.ConnectException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -64,6 +65,21 @@ final class SeedsTest {
         assertThat(seeds.areDialled() || seeds.areOverdue(late)).isFalse();
 
         seeds.tick(late);
+        assertThat(seeds.areDialled()).isTrue();
+    }
+
+    @Test
+    void learn_duringADialThatFails_dialsAgain() {
+        Promise<String> dial = Promise.promise();
+        Seeds seeds = seeds(dial.future());
+        seeds.expectAddresses();
+        seeds.tick(0);
+        seeds.learn(List.of(ADDRESS), 1);
+
+        dial.fail(new ConnectException("Connection refused"));
+        assertThat(seeds.areDialled()).isFalse();
+
+        seeds.tick(2);
         assertThat(seeds.areDialled()).isTrue();
     }
 

@@ -92,6 +92,10 @@ final class FormingMutants {
                     "A member may have started there since.",
                     edit("Seeds", "state.dialled = false;", "")),
             Mutant.of(
+                    "a dial from before Hazelcast's answer ends the search",
+                    "A member may have started during that dial.",
+                    edit("Seeds", "nowNanos - sinceNanos < 0", "false")),
+            Mutant.of(
                     "a guessed address is dialled only once",
                     "A member on a busy host can miss a handshake.",
                     edit("Seeds", "state.dials >= GUESS_DIAL_LIMIT", "true")),
