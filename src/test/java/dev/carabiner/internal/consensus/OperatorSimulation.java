@@ -121,6 +121,8 @@ final class OperatorSimulation {
         } else {
             late.forEach(hosts::cutPower);
         }
+        // The restored members find each other only through cluster.join.
+        hosts.setup = new Setup(hosts.all().size(), hosts.all().size(), hosts.setup.plan());
         backup.restore(restored);
         scheduler.runFor(CLOCK_ERROR);
         restored.forEach(hosts::start);

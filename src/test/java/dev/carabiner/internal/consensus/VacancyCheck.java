@@ -16,8 +16,12 @@ final class VacancyCheck {
     /** The durable voters that lost their seats only because the group shrank. */
     private final Set<String> absent = new TreeSet<>();
 
+    /** The setting when the previous generation began. Its seal may be older than a change of the setting. */
+    private int previousSeats;
+
     VacancyCheck(PowerHosts hosts) {
         this.hosts = hosts;
+        this.previousSeats = hosts.setup.plan().seats();
     }
 
     /** A drained member gives up its claim, even if it starts again. */
@@ -27,10 +31,10 @@ final class VacancyCheck {
 
     /** Returns what is wrong with a generation, which follows {@code previous} in time. */
     Optional<String> violation(Generation previous, Generation next) {
-        previous.members()
-                .filter(id -> VoterIds.isDurable(id)
-                        && next.voters().size() < hosts.setup.plan().seats())
-                .forEach(absent::add);
+        boolean shrunk = next.voters().size()
+                < Math.min(previousSeats, hosts.setup.plan().seats());
+        previousSeats = hosts.setup.plan().seats();
+        previous.members().filter(id -> VoterIds.isDurable(id) && shrunk).forEach(absent::add);
         absent.removeIf(id -> next.isFirst() || next.voters().contains(id) || !mayReturn(id));
         if (next.voters().size() < hosts.setup.plan().seats()) {
             return Optional.empty();
