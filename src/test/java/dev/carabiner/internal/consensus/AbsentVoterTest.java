@@ -13,7 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A durable voter that is away while the group shrinks and grows keeps its part in the quorum. */
-final @ExtendWith(Hushed.class) class AbsentVoterTest {
+@ExtendWith(Hushed.class)
+final class AbsentVoterTest {
     private static final VoterPlan THREE = new VoterPlan(3, true);
     private static final VoterPlan FIVE = new VoterPlan(5, true);
 
@@ -124,5 +125,25 @@ final @ExtendWith(Hushed.class) class AbsentVoterTest {
         cluster.start(2);
         cluster.serve();
         assertThat(voters(cluster)).containsExactly(cluster.voter(0), cluster.voter(2));
+    }
+
+    @Test
+    void copies_ofMembersThatAreNotListed_areKnownToAll() {
+        ScriptedHosts cluster = shrunkFromFive();
+        cluster.hosts.history().keepTheState();
+        cluster.kill(0);
+        cluster.at(0).get(0).disk.put(JournalFile.NAME, Optional.empty());
+        cluster.hosts.setup = new GroupSimulation.Setup(5, 3, THREE);
+        cluster.start(0, 1, 2, 3, 4);
+        cluster.runFor(5);
+
+        // All have a copy now, so none is fresh and introduces the others.
+        cluster.kill(3, 4);
+        cluster.start(3, 4);
+        cluster.runFor(5);
+
+        assertThat(cluster.hosts.running())
+                .allSatisfy(process ->
+                        assertThat(process.consensus().status().survivors()).contains(cluster.voter(4)));
     }
 }

@@ -29,7 +29,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Single stories of what operators do on purpose. All checks of {@link PowerHistory} apply. */
-final @ExtendWith(Hushed.class) class OrderlyRestartTest {
+@ExtendWith(Hushed.class)
+final class OrderlyRestartTest {
     private static final VoterPlan THREE = new VoterPlan(3, true);
 
     private final SimScheduler scheduler = new SimScheduler(1);

@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A majority of the directories is restored from a backup, while all members take tokens. */
-final @ExtendWith(Hushed.class) class RestoreTest {
+@ExtendWith(Hushed.class)
+final class RestoreTest {
     private static final VoterPlan THREE = new VoterPlan(3, true);
 
     /** A cluster, and the backup that was made right after its start. */

@@ -70,6 +70,11 @@ final class GroupMutants {
                     failing("SeatTest#preVotes_thatCross_letTheHigherIdStandOnlyInItsNextRound"),
                     edit("Seat", "&& timing.trySitOut()", "&& false")),
             Mutant.of(
+                    "survivors that are not listed never meet",
+                    "All members name the same one for --begin-anew.",
+                    failing("AbsentVoterTest#copies_ofMembersThatAreNotListed_areKnownToAll"),
+                    edit("ConsensusHost", "ids.connectAll();", "")),
+            Mutant.of(
                     "the time-out ignores stalls",
                     "A machine that stalls costs no election.",
                     failing("LeadershipTest#leader_thatIsSilent_isReplacedOnlyAfterThePresentTimeout"),

@@ -150,6 +150,10 @@ final class ConsensusHost {
         }
         ConsensusStatus now = consensus().status();
         ids.tick(now.generation().map(Generation::voters).orElse(List.of()));
+        if (!now.survivors().isEmpty()) {
+            // Any durable member may have the best copy, even one that is neither listed nor a voter.
+            ids.connectAll();
+        }
         written.tick(mesh.format(), now.leader().isPresent());
         Optional<String> disk = member.directory().flatMap(DirectoryAccess::failure);
         boolean newLeader = !now.leader().equals(status.leader());

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -44,7 +45,9 @@ final class MemberIds {
     /** The last incarnations of durable voters whose connections have closed. */
     private final Map<String, Incarnation> lastSeen = new HashMap<>();
 
+    /** When each directory's address was dialled. */
     private final Map<String, Long> dialledNanos = new HashMap<>();
+
     private String published = "";
 
     /** @param self the id of this member in the consensus */
@@ -131,21 +134,33 @@ final class MemberIds {
 
     /** Dials a durable member that is not connected, at an address that a peer has published. */
     void connect(String id) {
-        if (incarnationOf(id).isEmpty() && !dialledNanos.containsKey(id)) {
-            mesh.connected().stream()
-                    .flatMap(process -> mesh.helloOf(process).stream())
-                    .flatMap(hello -> Stream.of(
-                            hello.notices().getOrDefault(ADDRESSES, "").split(",", -1)))
-                    .map(Incarnation::of)
-                    .filter(pair -> pair.id().equals(VoterIds.directoryOf(id)))
-                    .flatMap(pair -> pair.endpoint().stream())
-                    .findAny()
-                    .ifPresent(address -> dial(id, address));
+        if (incarnationOf(id).isEmpty()) {
+            dialPublished(VoterIds.directoryOf(id)::equals);
         }
     }
 
-    private void dial(String id, Endpoint address) {
-        dialledNanos.put(id, ticker.nanoTime());
-        var unused = mesh.incarnationAt(address); // If the member is there, the connection stays.
+    /** Dials each durable member that a peer has published, and that is not connected. */
+    void connectAll() {
+        List<String> known = Stream.concat(Stream.of(self), connected().stream())
+                .filter(VoterIds::isDurable)
+                .map(VoterIds::directoryOf)
+                .toList();
+        dialPublished(directory -> !known.contains(directory));
+    }
+
+    private void dialPublished(Predicate<String> directories) {
+        mesh.connected().stream()
+                .flatMap(process -> mesh.helloOf(process).stream())
+                .flatMap(hello ->
+                        Stream.of(hello.notices().getOrDefault(ADDRESSES, "").split(",", -1)))
+                .map(Incarnation::of)
+                .filter(pair -> directories.test(pair.id()))
+                .forEach(pair -> pair.endpoint().ifPresent(address -> dialIfDue(pair.id(), address)));
+    }
+
+    private void dialIfDue(String directory, Endpoint address) {
+        if (dialledNanos.putIfAbsent(directory, ticker.nanoTime()) == null) {
+            var unused = mesh.incarnationAt(address); // If the member is there, the connection stays.
+        }
     }
 }
