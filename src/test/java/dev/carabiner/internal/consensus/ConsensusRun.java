@@ -1,22 +1,35 @@
 package dev.carabiner.internal.consensus;
 
+import java.util.List;
 import java.util.function.LongFunction;
 
-/** Runs the simulations of the consensus for a hunt of mutants, which cannot name its classes. */
-public final class ConsensusRun implements LongFunction<String>, Runnable {
+/** The simulations of the consensus for a hunt of mutants, which can call them only through types of the JDK. */
+public enum ConsensusRun implements LongFunction<String> {
+    GROUPS,
+    FORMING,
+    POWER;
+
     /** Returns what the run with this seed violated; empty if it violated nothing. */
     @Override
     public String apply(long seed) {
         try {
-            ConsensusSimulation.Tally unused = new ConsensusSimulation(seed).run();
-            return new GroupSimulation(seed)
-                    .run().violations().stream().findFirst().orElse("");
+            return violations(seed).stream().findFirst().orElse("");
         } catch (AssertionError | RuntimeException violation) {
             return "Consensus: " + violation;
         }
     }
 
-    /** Does nothing: a run leaves nothing open. */
-    @Override
-    public void run() {}
+    private List<String> violations(long seed) {
+        return switch (this) {
+            case GROUPS -> {
+                ConsensusSimulation.Tally unused = new ConsensusSimulation(seed).run();
+                yield new GroupSimulation(seed).run().violations();
+            }
+            case FORMING -> {
+                List<String> violations = new FormingSimulation(seed).run().violations();
+                yield violations.isEmpty() ? new GroupSimulation(seed).run().violations() : violations;
+            }
+            case POWER -> new PowerSimulation(seed).run().violations();
+        };
+    }
 }

@@ -1,5 +1,7 @@
 package dev.carabiner.sim.mutants;
 
+import dev.carabiner.internal.consensus.ConsensusRun;
+import dev.carabiner.sim.service.SimulationRun;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongFunction;
@@ -8,12 +10,6 @@ import java.util.stream.Stream;
 
 /** Runs simulations of a mutant until one of them finds a violation. */
 final class MutantHunt {
-    private static final String LOCKS = "SimulationRun";
-    private static final String CONSENSUS = "ConsensusRun";
-
-    private static final String POWER = "PowerRun";
-    private static final String FORMING = "FormingRun";
-
     private MutantHunt() {}
 
     /**
@@ -43,42 +39,51 @@ final class MutantHunt {
         return mutant.test()
                 .flatMap(test -> UnitTestRun.failure(new MutantLoader(changed), test)
                         .map(what -> new Catch(test.toString(), "UnitTest: " + what)))
-                .or(() -> hunt(changed, seeds, simulationOf(mutant)));
+                .or(() -> hunt(changed, seeds, consensusRunOf(mutant)));
     }
 
     /** Runs seeds 1, 2, … on the code with these classes in the place of the originals. */
     static Optional<Catch> hunt(Map<String, byte[]> changed, long most) {
-        return hunt(changed, LongStream.rangeClosed(1, most), LOCKS);
+        return hunt(changed, LongStream.rangeClosed(1, most), Optional.empty());
     }
 
-    private static Optional<Catch> hunt(Map<String, byte[]> changed, LongStream seeds, String simulation) {
-        LongFunction<String> run = simulation(new MutantLoader(changed), simulation);
+    private static Optional<Catch> hunt(
+            Map<String, byte[]> changed, LongStream seeds, Optional<ConsensusRun> consensus) {
+        LongFunction<String> run = simulation(new MutantLoader(changed), consensus);
         try {
             return seeds.mapToObj(seed -> new Catch(Catch.SEED + seed, run.apply(seed)))
                     .filter(caught -> !caught.what().isEmpty())
                     .findFirst();
         } finally {
-            ((Runnable) run).run(); // This is how the simulation is closed.
+            if (run instanceof Runnable close) {
+                close.run();
+            }
         }
     }
 
-    /** Returns the smallest simulation that runs the code. */
-    private static String simulationOf(Mutant mutant) {
+    /** Returns the smallest simulation that runs the code; empty if that is the lock simulation. */
+    private static Optional<ConsensusRun> consensusRunOf(Mutant mutant) {
         if (JournalMutants.ALL.contains(mutant)) {
-            return POWER;
+            return Optional.of(ConsensusRun.POWER);
         }
         if (FormingMutants.ALL.contains(mutant)) {
-            return FORMING;
+            return Optional.of(ConsensusRun.FORMING);
         }
-        return SourceTree.MAIN.className(mutant.edits().get(0).type()).contains(".consensus.") ? CONSENSUS : LOCKS;
+        String edited = SourceTree.MAIN.className(mutant.edits().get(0).type());
+        return edited.contains(".consensus.") ? Optional.of(ConsensusRun.GROUPS) : Optional.empty();
     }
 
     @SuppressWarnings("unchecked")
-    private static LongFunction<String> simulation(ClassLoader loader, String type) {
+    private static LongFunction<String> simulation(ClassLoader loader, Optional<ConsensusRun> consensus) {
         try {
-            return (LongFunction<String>) loader.loadClass(SourceTree.TESTS.className(type))
-                    .getConstructor()
-                    .newInstance();
+            Object copy = consensus.isPresent()
+                    ? loader.loadClass(ConsensusRun.class.getName())
+                            .getField(consensus.get().name())
+                            .get(null)
+                    : loader.loadClass(SimulationRun.class.getName())
+                            .getConstructor()
+                            .newInstance();
+            return (LongFunction<String>) copy;
         } catch (ReflectiveOperationException missing) {
             throw new IllegalStateException(missing);
         }
