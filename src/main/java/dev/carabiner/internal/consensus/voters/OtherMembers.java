@@ -181,7 +181,7 @@ public final class OtherMembers {
      * name. A durable member may come back anywhere and at any time, so only its name counts.
      */
     public boolean isReplaced(String id) {
-        return sameNames.isReplaced(id) || (!VoterIds.isDurable(id) && peers.isReplaced(id));
+        return sameNames.isReplaced(id) || peers.isReplaced(id);
     }
 
     /** Whether another member runs under the name of a durable member, which need not vote. */
@@ -198,7 +198,7 @@ public final class OtherMembers {
     }
 
     public boolean hasEnded(String id) {
-        return sameNames.isReplaced(id) || (!VoterIds.isDurable(id) && peers.hasEnded(id));
+        return sameNames.isReplaced(id) || peers.hasEnded(id);
     }
 
     /** Whether it is proven that a voter will never take part in this generation again. */

@@ -28,7 +28,7 @@ public interface PeerConnections {
 
     /**
      * Whether this incarnation has ended: another one has taken its place, or its address refuses
-     * connections. A member that is merely silent may be alive.
+     * connections. A member that is merely silent may be alive. No durable member ends this way.
      */
     boolean hasEnded(String id);
 
