@@ -58,6 +58,7 @@ jobs:
           path: |
             target/surefire-reports
             target/failsafe-reports
+            target/quick/surefire-reports
             target/newest-jdk/*/target/*-reports
             target/test-run
             target/live-it*
