@@ -6,10 +6,11 @@ import io.vertx.core.Future;
 import io.vertx.core.VertxOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.stream.Collectors;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 /**
@@ -26,9 +27,7 @@ final class DemoCluster {
 
     /** Starts all members. Completes when each is in the ring. If one fails, closes the others. */
     static Future<DemoCluster> start() {
-        List<Future<Carabiner>> opening = options().stream()
-                .map(options -> Carabiner.open(new VertxOptions(), options))
-                .toList();
+        List<Future<Carabiner>> opening = openInTurn();
         return Future.join(opening)
                 .compose(open -> Future.join(
                         opening.stream().map(member -> member.result().join()).toList()))
@@ -41,15 +40,32 @@ final class DemoCluster {
                         .transform(closed -> Future.failedFuture(failure)));
     }
 
+    /**
+     * If two members join Hazelcast at once, the first can get the news of the second before its own
+     * admission. It then discards that news, and Hazelcast logs warnings until it has sent it again.
+     */
+    private static List<Future<Carabiner>> openInTurn() {
+        List<Future<Carabiner>> opening = new ArrayList<>();
+        Future<?> previous = Future.succeededFuture();
+        for (CarabinerOptions options : options()) {
+            // On another thread, because Vert.x warns of an instance that is created on an event loop.
+            Future<Carabiner> member = previous.compose(open -> Future.fromCompletionStage(
+                            CompletableFuture.supplyAsync(() -> Carabiner.open(new VertxOptions(), options))))
+                    .compose(opened -> opened);
+            opening.add(member);
+            previous = member;
+        }
+        return opening;
+    }
+
     private static List<CarabinerOptions> options() {
-        List<Integer> ports;
+        int firstPort;
         try {
-            ports = FreePorts.find(SIZE);
+            firstPort = FreePorts.find(1).get(0);
         } catch (IOException noPorts) {
             throw new UncheckedIOException(noPorts);
         }
         String name = "carabiner-demo-" + UUID.randomUUID();
-        String join = ports.stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
         // The HTTP port keeps its default, so that each member takes the next free one
         // from 8080 on.
         return IntStream.range(0, SIZE)
@@ -62,9 +78,9 @@ final class DemoCluster {
                                 "cluster.port",
                                 "0",
                                 "cluster.meshPort",
-                                Integer.toString(ports.get(i)),
+                                Integer.toString(i == 0 ? firstPort : 0),
                                 "cluster.join",
-                                join,
+                                "127.0.0.1:" + firstPort,
                                 "cluster.raft",
                                 Integer.toString(SIZE))))
                 .toList();
