@@ -193,8 +193,12 @@ final class JavaStartTest {
                         .collect(Collectors.joining(" ", "\"$JAVA_HOME\"/bin/", ""));
     }
 
-    private static String lockWithoutVertx() throws URISyntaxException {
-        String classes = location(Main.class) + ":" + location(CommandLine.class);
+    /** Runs on copies, because the locale of the call may be unable to name the project's folder. */
+    private String lockWithoutVertx() throws Exception {
+        String copy = "cp -R '%s' classes && cp '%s' picocli.jar";
+        assertThat(run(copy.formatted(location(Main.class), location(CommandLine.class))))
+                .isEqualTo(new ProgramRun(0, ""));
+        String classes = root.resolve("classes") + ":" + root.resolve("picocli.jar");
         return "\"$JAVA_HOME/bin/java\" -cp '" + classes + "' " + Main.class.getName() + " lock";
     }
 
