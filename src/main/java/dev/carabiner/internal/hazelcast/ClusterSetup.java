@@ -113,6 +113,10 @@ final class ClusterSetup {
         Config config = passed.or(() -> file.map(found -> HazelcastConfig.complete(found.config(), options, discovery)))
                 .orElseGet(() -> HazelcastConfig.of(options, discovery.orElseThrow(), own));
         MemberAdmission.prepare(config, settings, memberId);
+        if (meshDiscovers) {
+            config.getMemberAttributeConfig()
+                    .setAttribute(MeshNodes.ADDRESS, mesh.address().toString());
+        }
         return config;
     }
 

@@ -138,7 +138,7 @@ final class GatewayRoutes implements RegistrationListener {
     private static Set<String> nodeIds(Cluster cluster, Predicate<Member> which) {
         return cluster.getMembers().stream()
                 .filter(which)
-                .map(member -> member.getAttribute(LateAdmission.NODE_ID_ATTRIBUTE))
+                .map(member -> member.getAttribute(NodeMetadata.NODE_ID_ATTRIBUTE))
                 .filter(Objects::nonNull)
                 .collect(Collectors.toSet());
     }

@@ -141,9 +141,10 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
     /** Called by the event bus as soon as it listens. */
     @Override
     public void setNodeInfo(NodeInfo eventBus, Completable<Void> promise) {
-        LateAdmission admission = new LateAdmission(vertx(), this, setup().settings());
-        NodeInfo described =
-                setup().meshDiscovers() ? eventBus : admission.describe(MeshNodes.describe(eventBus, mesh().address()));
+        LateAdmission admission = new LateAdmission(this, setup().settings());
+        NodeInfo described = setup().meshDiscovers()
+                ? eventBus
+                : admission.describe(MeshNodes.describe(eventBus, memberId, mesh().address()));
         // Retry once. After a restart, other members may close the connection that carries this write
         // (see MemberLifecycle.againAfter). If that also interrupts a migration, its partition refuses
         // writes for a while.
@@ -153,14 +154,14 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
                 .compose(published -> admission.check())
                 .onSuccess(admitted -> {
                     if (!setup().meshDiscovers()) {
-                        MeshNodes.follow(vertx(), mesh().get(), this::getNodes, this::getNodeInfo);
+                        MeshNodes.follow(mesh().get(), new NodeMetadata(this));
                     }
                 })
                 .onComplete(promise);
         mesh().watchCertificates(vertx());
     }
 
-    private Future<Void> tellNodeInfo(NodeInfo info) {
+    Future<Void> tellNodeInfo(NodeInfo info) {
         return futureOf(published -> super.setNodeInfo(info, published));
     }
 

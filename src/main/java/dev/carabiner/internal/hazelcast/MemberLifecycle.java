@@ -134,7 +134,17 @@ final class MemberLifecycle {
                 .orElseGet(Future::succeededFuture)
                 .timeout(RELEASE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .otherwiseEmpty();
-        return mesh.close().compose(closed -> free);
+        return mesh.close().compose(closed -> free).transform(closed -> withdraw());
+    }
+
+    /** The others would wait for this member for as long as the application's Hazelcast runs. Never fails. */
+    private Future<Void> withdraw() {
+        return manager.isBorrowed()
+                ? new NodeMetadata(manager)
+                        .withdraw()
+                        .timeout(RELEASE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                        .otherwiseEmpty()
+                : Future.succeededFuture();
     }
 
     private Future<Void> joinHazelcast() {

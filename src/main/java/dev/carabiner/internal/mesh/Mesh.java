@@ -268,14 +268,14 @@ public final class Mesh implements MeshAccess {
         return seeds.isListed(memberId);
     }
 
-    /** Keeps {@link #hasSearched} false until {@link #seek} has named addresses, and those were dialled. */
-    public void expectAddresses() {
-        seeds.expectAddresses();
+    /** Dials these members besides the seeds. They replace those of the previous call. */
+    public void seek(List<HazelcastMember> members) {
+        seeds.learn(members, ticker.nanoTime());
     }
 
-    /** Dials these addresses besides the seeds. They replace those of the previous call. */
-    public void seek(Collection<Endpoint> endpoints) {
-        seeds.learn(endpoints, ticker.nanoTime());
+    @Override
+    public List<HazelcastMember> hazelcastMembers() {
+        return seeds.hazelcastMembers();
     }
 
     @Override

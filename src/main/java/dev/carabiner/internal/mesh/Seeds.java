@@ -8,7 +8,6 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,10 +45,8 @@ final class Seeds {
     private final Dials.Dialler dialler;
     private final Predicate<String> isConnected;
     private final RandomGenerator random;
-    private long sinceNanos;
-
-    /** Whether the search stays open, because the cluster has not supplied its addresses. */
-    private boolean expecting;
+    private final long sinceNanos;
+    private List<HazelcastMember> hazelcastMembers = List.of();
 
     /** Finds all addresses of a host. */
     @FunctionalInterface
@@ -134,29 +131,21 @@ final class Seeds {
         this.sinceNanos = nowNanos;
     }
 
-    /** Keeps the search open until the first call of {@link #learn}, and counts its time from then. */
-    void expectAddresses() {
-        expecting = true;
-    }
-
-    /** Dials these addresses besides the seeds. They replace those of the previous call. */
-    void learn(Collection<Endpoint> addresses, long nowNanos) {
-        if (expecting) {
-            expecting = false;
-            sinceNanos = nowNanos;
-            // A member may have begun to listen since its address was dialled.
-            states.stream()
-                    .filter(state -> addresses.contains(state.seed.address()))
-                    .forEach(state -> {
-                        state.dialled = false;
-                        state.nextNanos = nowNanos;
-                    });
-        }
+    /** Dials these members besides the seeds. They replace those of the previous call. */
+    void learn(List<HazelcastMember> members, long nowNanos) {
+        hazelcastMembers = members;
+        List<Endpoint> addresses =
+                members.stream().flatMap(member -> member.address().stream()).toList();
         states.removeIf(state -> state.learned && !addresses.contains(state.seed.address()));
         addresses.stream()
-                .filter(address ->
-                        states.stream().noneMatch(known -> known.seed.address().equals(address)))
+                .filter(address -> states.stream()
+                        .noneMatch(known ->
+                                !known.seed.guessed() && known.seed.address().equals(address)))
                 .forEach(address -> states.add(new SeedState(new Seed(address, false), true, nowNanos)));
+    }
+
+    List<HazelcastMember> hazelcastMembers() {
+        return hazelcastMembers;
     }
 
     /** Returns the incarnations that responded last at each configured seed. */
@@ -189,7 +178,7 @@ final class Seeds {
      * until they dial again.
      */
     boolean areDialled() {
-        return !expecting && states.stream().allMatch(state -> state.dialled && isConnected(state));
+        return states.stream().allMatch(state -> state.dialled && isConnected(state));
     }
 
     /** Whether each member that responded at this seed is connected. */
@@ -199,7 +188,7 @@ final class Seeds {
 
     /** Whether the time for the first dials is over. */
     boolean areOverdue(long nowNanos) {
-        return !expecting && nowNanos - sinceNanos > SEARCH_TIMEOUT_NANOS;
+        return nowNanos - sinceNanos > SEARCH_TIMEOUT_NANOS;
     }
 
     /** Returns the first configured seed where an unknown peer listens, with the reason. */
@@ -244,9 +233,6 @@ final class Seeds {
                 })
                 .onComplete(outcome -> {
                     state.dialling = false;
-                    if (outcome.failed() && nowNanos - sinceNanos < 0) {
-                        return; // The dial began before the cluster named its members, so the next tick repeats it.
-                    }
                     state.dials++;
                     state.finding = Finding.of(outcome);
                     boolean listens = outcome.failed() && !Mesh.isRefused(outcome.cause());

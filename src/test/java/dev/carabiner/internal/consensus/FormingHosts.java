@@ -66,6 +66,10 @@ final class FormingHosts implements ConsensusListener {
         return ids.get(host);
     }
 
+    SimContext context(int host) {
+        return Objects.requireNonNull(contexts.get(host));
+    }
+
     /** Returns the running members, in the order of their hosts. */
     List<SimHost> members() {
         return List.copyOf(members.values());
@@ -74,6 +78,11 @@ final class FormingHosts implements ConsensusListener {
     /** Returns the groups that have come far enough to serve. */
     Set<String> groups() {
         return groups;
+    }
+
+    /** Allows one new group, because the present one has lost its quorum for good. */
+    void endGroup() {
+        groups.clear();
     }
 
     /** Starts a member, with a disk if its settings name a directory. */
@@ -118,7 +127,7 @@ final class FormingHosts implements ConsensusListener {
 
     /** Stalls a member whose peers have extended their timeouts, so that its connections last. */
     void stall(int host, Duration span) {
-        SimContext context = Objects.requireNonNull(contexts.get(host));
+        SimContext context = context(host);
         context.pause();
         scheduler.world().runAfter(span, context::resume);
     }

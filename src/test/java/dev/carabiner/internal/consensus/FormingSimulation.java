@@ -4,13 +4,18 @@ import dev.carabiner.internal.consensus.GroupSimulation.Outcome;
 import dev.carabiner.internal.consensus.host.SimHost;
 import dev.carabiner.internal.consensus.host.SimHost.Settings;
 import dev.carabiner.internal.consensus.voters.VoterPlan;
+import dev.carabiner.internal.mesh.HazelcastMember;
 import dev.carabiner.sim.SimNetwork.Weather;
 import dev.carabiner.sim.SimScheduler;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -20,7 +25,7 @@ import java.util.stream.Stream;
  * {@link GroupSimulation}:
  *
  * <ul>
- *   <li><b>SecondGroup</b>: only one group ever comes to serve.
+ *   <li><b>SecondGroup</b>: only one group ever comes to serve, and one more after its voters have died.
  *   <li><b>FalseProof</b>: no member advises {@code --begin-anew} while all voters run.
  *   <li><b>StoredGroup</b>: a member whose start is refused leaves no group in its directory.
  *   <li><b>Stuck</b>: without a cut, the group serves all members, or they name its last voter.
@@ -38,12 +43,18 @@ final class FormingSimulation {
     /** How long Hazelcast may take to refuse a member. */
     private static final Duration REFUSED_START = Duration.ofSeconds(15);
 
+    /** Longer than any silence that the consensus waits for, and shorter than Hazelcast's. */
+    private static final Duration LONG_CUT = Duration.ofSeconds(25);
+
+    /** The settings of an application whose Hazelcast finds the members. */
+    private static final Settings POD = Settings.of(0, AUTO);
+
     /** The seeds take these in turns. */
     private static final List<Consumer<FormingSimulation>> SCENARIOS = List.of(
             FormingSimulation::joinARunningMember,
             FormingSimulation::joinThroughANonVoter,
             FormingSimulation::loseTheFirstConnection,
-            FormingSimulation::learnTheAddressLate,
+            FormingSimulation::startPodsBehindAFirewall,
             FormingSimulation::endTheSearchDuringAHandshake,
             FormingSimulation::startANonVoterBehindACut,
             FormingSimulation::cutTwoMembersApart,
@@ -59,8 +70,10 @@ final class FormingSimulation {
             FormingSimulation::returnToTheLastVoter,
             FormingSimulation::stallTheLastVoter,
             FormingSimulation::guessABusyMember,
-            FormingSimulation::learnASeedThatHasFailed,
-            FormingSimulation::learnASeedDuringASilentDial);
+            FormingSimulation::cutPodsOff,
+            FormingSimulation::replacePodsDuringACut,
+            FormingSimulation::losePods,
+            FormingSimulation::outliveTheMembers);
 
     private final Consumer<FormingSimulation> scenario;
     /** Alternates between the two forms of a scenario that has two. */
@@ -68,6 +81,7 @@ final class FormingSimulation {
 
     private final SimScheduler scheduler;
     private final FormingHosts hosts;
+    private final SimHazelcast hazelcast;
     private final boolean durable;
     private final List<String> violations = new ArrayList<>();
 
@@ -76,6 +90,7 @@ final class FormingSimulation {
         this.variant = seed / SCENARIOS.size() % 2 == 1;
         this.scheduler = new SimScheduler(seed * 0x9E3779B97F4A7C15L);
         this.hosts = new FormingHosts(scheduler);
+        this.hazelcast = new SimHazelcast(scheduler, hosts);
         this.durable = scheduler.chance(0.3);
     }
 
@@ -90,10 +105,14 @@ final class FormingSimulation {
         hosts.network.mesh().lateHellos(0.5);
         hosts.addresses.cutsReject(scheduler.chance(0.5));
         scenario.accept(this);
+        checkGroups();
+        return new Outcome(violations, Map.of());
+    }
+
+    private void checkGroups() {
         if (hosts.groups().size() > 1) {
             violations.add("SecondGroup: " + hosts.groups());
         }
-        return new Outcome(violations, Map.of());
     }
 
     /** In the variant, both dial each other. */
@@ -125,40 +144,98 @@ final class FormingSimulation {
         awaitService();
     }
 
-    /** Hazelcast finds the members, and needs longer for that than the search of the mesh. */
-    private void learnTheAddressLate() {
-        serveAlone(listing(AUTO));
-        SimHost second = hosts.start(1, listing(AUTO));
-        second.mesh().expectAddresses();
-        scheduler.runFor(scheduler.between(Duration.ofSeconds(2), Duration.ofSeconds(8)));
-        second.mesh().seek(List.of(SimHost.name(0)));
-        awaitService();
+    /** In the variant, a pod serves already. */
+    private void startPodsBehindAFirewall() {
+        hazelcast.start(listing(AUTO), 0);
+        if (variant) {
+            awaitService();
+        }
+        hosts.cutOff(1, 2);
+        hazelcast.start(listing(AUTO), 1, 2, 3);
+        scheduler.runFor(LONG_CUT);
+        healLater();
     }
 
-    private void learnASeedDuringASilentDial() {
-        useASlowNetwork();
-        serveAlone(listing(AUTO, 0));
-        hosts.addresses.cutsReject(false);
-        hosts.cutOff(1);
-        SimHost second = hosts.start(1, listing(AUTO, 0));
-        second.mesh().expectAddresses();
-        scheduler.runFor(Duration.ofMillis(500));
+    /** Cuts off a voter or, in the variant, the two pods without a vote. */
+    private void cutPodsOff() {
+        hosts.addresses.cutsReject(!variant || scheduler.chance(0.5));
+        servePods(0, 1, 2);
+        servePods(3, 4);
+        hosts.cutOff(variant ? new int[] {3, 4} : new int[] {0});
+        scheduler.runFor(LONG_CUT);
+        if (hosts.members().get(0).takesForEnded(hosts.members().get(1))
+                || hosts.members().get(3).takesForEnded(hosts.members().get(1))) {
+            violations.add("FalseProof: a running pod counts as ended");
+        }
+        healLater();
+    }
+
+    /** When the cut ends, all voters that the first pod knows are gone, but their group is not. */
+    private void replacePodsDuringACut() {
+        servePods(0, 1, 2);
+        hosts.cutOff(0);
+        hazelcast.start(POD, 3, 4);
+        for (int host = 1; host <= 2; host++) {
+            scheduler.runFor(LONG_CUT);
+            hazelcast.kill(host, Duration.ZERO);
+        }
+        scheduler.runFor(LONG_CUT);
+        useAQuickNetwork();
         hosts.network.heal();
-        second.mesh().seek(List.of(SimHost.name(0)));
+        // Each new voter stalls between its hello and its first announcement.
+        Set<Integer> unmet = new HashSet<>(Set.of(3, 4));
+        Predicate<Integer> hasGreeted =
+                host -> hosts.members().get(0).mesh().helloOf(hosts.id(host)).isPresent();
+        while (!unmet.isEmpty()) {
+            scheduler.runUntil("a hello", SERVICE_TIMEOUT, () -> unmet.stream().anyMatch(hasGreeted));
+            unmet.stream().filter(hasGreeted).forEach(host -> hosts.stall(host, Duration.ofSeconds(2)));
+            unmet.removeIf(hasGreeted);
+        }
+        healLater();
+    }
+
+    /** Two voters die or, in the variant, all three. */
+    private void losePods() {
+        servePods(0, 1, 2);
+        servePods(3, 4);
+        for (int host = variant ? 0 : 1; host <= 2; host++) {
+            hazelcast.kill(host, scheduler.between(CUT, LONG_CUT));
+            if (scheduler.chance(0.5)) {
+                hosts.addresses.move(SimHost.name(host));
+            }
+        }
+        endGroup();
+        hazelcast.start(POD, 5);
+        scheduler.runFor(LONG_CUT);
         awaitService();
     }
 
-    private void learnASeedThatHasFailed() {
-        SimHost waiting = hosts.start(1, listing(AUTO, 0));
-        waiting.mesh().expectAddresses();
+    /** Hazelcast never drops two pods. They restart at their addresses or, in the variant, are of 0.4.0. */
+    private void outliveTheMembers() {
+        if (variant) {
+            hazelcast.publishNoIds();
+        }
+        servePods(0, 1, 2);
+        hazelcast.kill(1, Duration.ofDays(1));
+        hazelcast.kill(2, Duration.ofDays(1));
+        endGroup();
+        if (!variant) {
+            hazelcast.start(POD, 1, 2);
+        }
         scheduler.runFor(CUT);
-        SimHost running = hosts.start(0, listing(AUTO, 0));
-        scheduler.runUntil(
-                "a group, or a lucky dial",
-                SERVICE_TIMEOUT,
-                () -> running.isReady() || running.mesh().isConnected(hosts.id(1)));
-        waiting.mesh().seek(List.of(SimHost.name(0)));
         awaitService();
+    }
+
+    private void servePods(int... starting) {
+        hazelcast.start(POD, starting);
+        awaitService();
+        scheduler.runFor(CUT); // Until the seats are filled.
+    }
+
+    private void endGroup() {
+        scheduler.runFor(LONGEST_DELAY.multipliedBy(2)); // Until the last messages of the dead have arrived.
+        checkGroups();
+        hosts.endGroup();
     }
 
     /** The running member misses the first handshake, but responds before the search is over. */
@@ -175,8 +252,12 @@ final class FormingSimulation {
         useASlowNetwork();
         serveAlone(listing(AUTO));
         SimHost second = hosts.start(1, listing(AUTO));
-        second.mesh().expectAddresses();
-        hosts.members().get(0).mesh().seek(List.of(SimHost.name(1)));
+        second.mesh().seek(List.of(HazelcastMember.UNKNOWN));
+        hosts.members()
+                .get(0)
+                .mesh()
+                .seek(List.of(new HazelcastMember(
+                        "second", Optional.empty(), Optional.of(second.mesh().address()))));
         scheduler.runUntil("a handshake", SERVICE_TIMEOUT, second.mesh()::hasHandshake);
         second.mesh().seek(List.of());
         awaitService();

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.carabiner.Warnings;
 import dev.carabiner.internal.mesh.MeshSettings.Seed;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import java.net.ConnectException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -54,33 +54,18 @@ final class SeedsTest {
     }
 
     @Test
-    void expectAddresses_untilTheyAreLearnedAndDialledAnew_keepsTheSearchOpen() {
-        Seeds seeds = seeds(true, () -> Future.failedFuture(new ConnectException("Connection refused")));
-        long late = Duration.ofMinutes(1).toNanos();
-        seeds.expectAddresses();
+    void learn_anAddressThatWasGuessedInVain_dialsItAgain() {
+        AtomicInteger dialled = new AtomicInteger();
+        Seeds seeds = seeds(true, () -> {
+            dialled.incrementAndGet();
+            return Future.failedFuture(new ConnectException("Connection refused"));
+        });
         seeds.tick(0);
-        assertThat(seeds.areDialled() || seeds.areOverdue(late)).isFalse();
 
-        seeds.learn(List.of(ADDRESS), late);
-        assertThat(seeds.areDialled() || seeds.areOverdue(late)).isFalse();
+        seeds.learn(List.of(new HazelcastMember("b", Optional.of("b"), Optional.of(ADDRESS))), 1);
+        seeds.tick(1);
 
-        seeds.tick(late);
-        assertThat(seeds.areDialled()).isTrue();
-    }
-
-    @Test
-    void learn_duringADialThatFails_dialsAgain() {
-        Promise<String> dial = Promise.promise();
-        Seeds seeds = seeds(dial.future());
-        seeds.expectAddresses();
-        seeds.tick(0);
-        seeds.learn(List.of(ADDRESS), 1);
-
-        dial.fail(new ConnectException("Connection refused"));
-        assertThat(seeds.areDialled()).isFalse();
-
-        seeds.tick(2);
-        assertThat(seeds.areDialled()).isTrue();
+        assertThat(dialled).hasValue(2);
     }
 
     @Test

@@ -77,7 +77,9 @@ public final class SimAddresses {
     }
 
     List<String> resolve(String name) {
-        return lookups.getOrDefault(name, List.of(of(name).host()));
+        return byAddress.containsKey(new Endpoint(name, PORT))
+                ? List.of(name)
+                : lookups.getOrDefault(name, List.of(of(name).host()));
     }
 
     void listen(SimMeshAccess process) {

@@ -10,7 +10,6 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -106,18 +105,14 @@ public final class SimMeshAccess implements MeshAccess {
         return timeout;
     }
 
-    /** See {@link Mesh#expectAddresses}. */
-    public void expectAddresses() {
-        seeds.expectAddresses();
+    /** See {@link Mesh#seek}. */
+    public void seek(List<HazelcastMember> members) {
+        seeds.learn(members, context.nanoTime());
     }
 
-    /** See {@link Mesh#seek}. */
-    public void seek(Collection<String> hosts) {
-        seeds.learn(
-                hosts.stream()
-                        .map(host -> new Endpoint(host, SimAddresses.PORT))
-                        .toList(),
-                context.nanoTime());
+    @Override
+    public List<HazelcastMember> hazelcastMembers() {
+        return seeds.hazelcastMembers();
     }
 
     private void tick() {

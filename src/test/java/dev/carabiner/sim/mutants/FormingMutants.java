@@ -58,7 +58,7 @@ final class FormingMutants {
             Mutant.of(
                     "a refusal proves that a member was replaced",
                     "A firewall refuses too.",
-                    edit("MeshPeers", "Evidence.REPLACED", "Evidence.REFUSED")),
+                    edit("MeshPeers", "(id), Evidence.REPLACED", "(id), Evidence.REFUSED")),
             Mutant.of(
                     "silence counts as a refusal",
                     "A silent member may be running.",
@@ -76,25 +76,37 @@ final class FormingMutants {
                     "That peer may have a group.",
                     edit("Seeds", "&& handshakes == 0", "")),
             Mutant.of(
-                    "the search ends before Hazelcast has named the members",
-                    "Any of them may have a group.",
-                    edit("Seeds", "!expecting && states", "states")),
+                    "a member forms a group while Hazelcast lists one that it cannot reach",
+                    "That one may have a group.",
+                    edit("MeshPeers", "&& reachesHazelcastMembers()", "")),
             Mutant.of(
-                    "the search times out before Hazelcast has named the members",
-                    "Any of them may have a group.",
-                    edit("Seeds", "!expecting && nowNanos", "nowNanos")),
+                    "a voter continues alone while Hazelcast lists a member that it cannot reach",
+                    "The others may have a quorum.",
+                    edit("OtherMembers", "peers.reachesHazelcastMembers() &&", "")),
             Mutant.of(
-                    "the search has no time for the members that Hazelcast names",
-                    "Its timeout counts from then.",
-                    edit("Seeds", "expecting = false; sinceNanos = nowNanos;", "expecting = false;")),
+                    "a voter continues alone before Hazelcast's members have spoken",
+                    "They may be in a later generation.",
+                    edit("OtherMembers", "allMatch(liveness::isReachable)", "allMatch(id -> true)")),
             Mutant.of(
-                    "a seed that Hazelcast names is not dialled again",
-                    "A member may have started there since.",
-                    edit("Seeds", "state.dialled = false;", "")),
+                    "a refusal ends a member that Hazelcast lists",
+                    "A firewall refuses too.",
+                    edit("HazelcastView", "Evidence.REPLACED", "Evidence.REFUSED")),
             Mutant.of(
-                    "a dial from before Hazelcast's answer ends the search",
-                    "A member may have started during that dial.",
-                    edit("Seeds", "nowNanos - sinceNanos < 0", "false")),
+                    "a refusal ends a voter that Hazelcast lists",
+                    "The leader would forget which of its counts it has applied.",
+                    edit("MeshPeers", "hazelcast.lists(Incarnation.of(id))", "false")),
+            Mutant.of(
+                    "a member that Hazelcast lists counts only once its address is known",
+                    "Its entry may be missing while it serves.",
+                    edit("HazelcastView", "return false;", "return true;")),
+            Mutant.of(
+                    "a member that Hazelcast lists is awaited beside its successor",
+                    "Hazelcast may never drop it.",
+                    edit("HazelcastView", "return detector.hasEnded(", "return false && detector.hasEnded(")),
+            Mutant.of(
+                    "a refusal does not end a member of 0.4.0 on an application's Hazelcast",
+                    "It does not withdraw its address.",
+                    edit("HazelcastView", "|| detector.refuses(address)", "")),
             Mutant.of(
                     "a guessed address is dialled only once",
                     "A member on a busy host can miss a handshake.",

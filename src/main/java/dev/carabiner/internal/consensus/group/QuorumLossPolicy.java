@@ -86,7 +86,7 @@ public final class QuorumLossPolicy {
                 || (plan.strict() ? others.isReplaced(id) : others.hasEnded(id) || isSilent(id, view.nowNanos()));
         if (others.count(present, isDead) == rest
                 && (seated ? !plan.strict() || hasAllCommits(view) : !plan.strict() && view.holdsLatest())) {
-            return Decision.CONTINUE_ALONE;
+            return asLastOfItsGroup(seated);
         }
         if (view.copy().isPresent() || awaited(present).findAny().isPresent()) {
             return Decision.STAY;
@@ -94,6 +94,18 @@ public final class QuorumLossPolicy {
         long gone = others.count(present, isDead.or(id -> others.isGone(present, id)));
         boolean over = gone == rest || (gone >= present.majority() && view.isLeaderless(DEATH_TIMEOUT));
         return !seated && over && !others.hasReachableVoter(view.nowNanos()) ? Decision.ABANDON : Decision.STAY;
+    }
+
+    /**
+     * A member that Hazelcast lists may be serving, or about to. If that is in another group, this
+     * member joins it. Without a seat, it also gives way to those that could continue as it does.
+     */
+    private Decision asLastOfItsGroup(boolean seated) {
+        if (!others.hearsHazelcastMembers()) {
+            return Decision.STAY;
+        }
+        boolean hasRival = others.hazelcastMembersWithGroup().anyMatch(id -> !seated || others.isInOtherGroup(id));
+        return hasRival && !plan.strict() ? Decision.ABANDON : Decision.CONTINUE_ALONE;
     }
 
     /**

@@ -8,6 +8,7 @@ import dev.carabiner.internal.consensus.state.Counters;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.consensus.voters.Location;
+import dev.carabiner.internal.mesh.HazelcastMember;
 import dev.carabiner.internal.mesh.MeshAccess;
 import dev.carabiner.internal.ports.Distances;
 import dev.carabiner.internal.ports.LiveMembers;
@@ -54,6 +55,7 @@ final class ConsensusHost {
     private final RegisterBus bus;
     private final BootstrapPolicy bootstrap;
     private final FailureDetector detector;
+    private final HazelcastView hazelcast;
     private final MeshPeers peers;
     private final Map<String, Register> registers = new HashMap<>();
     private final RaftStatusLog statusLog = new RaftStatusLog();
@@ -62,6 +64,9 @@ final class ConsensusHost {
     private @Nullable Consensus consensus;
     private ConsensusStatus status = ConsensusStatus.UNKNOWN;
     private JoinList joinList;
+    /** The members that Hazelcast lists and this one cannot reach, while it has no leader. */
+    private List<HazelcastMember> unreachable = List.of();
+
     private boolean probing;
     private boolean idle;
     private boolean closed;
@@ -107,7 +112,8 @@ final class ConsensusHost {
         this.bus = new RegisterBus(mesh, ids);
         this.bootstrap = new BootstrapPolicy(mesh, ids, member);
         this.detector = new FailureDetector(mesh, ticker, member.id(), this::refresh);
-        this.peers = new MeshPeers(mesh, member, ids, bootstrap, detector, written);
+        this.hazelcast = new HazelcastView(mesh, ids, detector);
+        this.peers = new MeshPeers(mesh, member, ids, bootstrap, detector, hazelcast, written);
         this.joinList = bootstrap.mayForm() ? JoinList.SUFFICIENT : JoinList.TOO_SHORT;
         this.view = new View(report(), Set.of(member.id()), false, false, Set.of(), Distances.NONE);
     }
@@ -159,10 +165,17 @@ final class ConsensusHost {
         boolean newLeader = !now.leader().equals(status.leader());
         JoinList listed = bootstrap.joinList();
         Set<String> aliveNow = detector.alive();
+        List<HazelcastMember> awaited = now.leader().isEmpty() ? hazelcast.unreachable() : List.of();
+        statusLog.awaits(awaited, environment.ticker().nanoTime());
         View before = view;
         RaftStatus report = before.report();
         boolean otherMembers = !aliveNow.equals(before.ids());
-        if (!now.equals(status) || listed != joinList || otherMembers || !disk.equals(diskFailure)) {
+        if (!now.equals(status)
+                || listed != joinList
+                || otherMembers
+                || !disk.equals(diskFailure)
+                || !awaited.equals(unreachable)) {
+            unreachable = awaited;
             diskFailure = disk;
             status = now;
             joinList = listed;
@@ -239,7 +252,8 @@ final class ConsensusHost {
                         .or(() -> VoterIds.nameOf(id))
                         .orElse(id),
                 ids::incarnationOf);
-        return diskFailure.map(why -> RaftReport.withFailedDisk(plain, why)).orElse(plain);
+        return RaftReport.withUnreachable(
+                diskFailure.map(why -> RaftReport.withFailedDisk(plain, why)).orElse(plain), unreachable);
     }
 
     Consensus consensus() {
@@ -248,6 +262,10 @@ final class ConsensusHost {
             throw new IllegalStateException("registers: not begun (expected: an open mesh)");
         }
         return begun;
+    }
+
+    MeshPeers peers() {
+        return peers;
     }
 
     Register register(String name) {

@@ -25,6 +25,9 @@ final class FailureDetector {
 
     private static final int PROBE_LIMIT = 1_000;
 
+    /** The id in a probe for whichever incarnation is at an address. */
+    private static final String ANY = "";
+
     private final MeshAccess mesh;
     private final Ticker ticker;
     private final String ownId;
@@ -95,6 +98,11 @@ final class FailureDetector {
         return probe != null && probe.evidence.isAtLeast(needed);
     }
 
+    /** Whether this address refuses connections. Dials as {@link #hasEnded} does. */
+    boolean refuses(String address) {
+        return hasEnded(new Incarnation(ANY, address), Evidence.REFUSED);
+    }
+
     /**
      * Dials an incarnation, unless it is connected or replaced. If it runs, the connection stays.
      *
@@ -121,8 +129,9 @@ final class FailureDetector {
     private void dial(Incarnation incarnation, Endpoint address, Probe probe) {
         long number = ++probe.dials;
         mesh.incarnationAt(address).onComplete(outcome -> {
+            boolean isSame = incarnation.id().equals(ANY) || incarnation.id().equals(outcome.result());
             Evidence evidence = outcome.succeeded()
-                    ? outcome.result().equals(incarnation.id()) ? Evidence.NONE : Evidence.REPLACED
+                    ? isSame ? Evidence.NONE : Evidence.REPLACED
                     : Mesh.isRefused(outcome.cause()) ? Evidence.REFUSED : Evidence.NONE;
             if (probe.record(number, evidence) && evidence != Evidence.NONE) {
                 onEnded.run();

@@ -5,6 +5,7 @@ import dev.carabiner.internal.consensus.group.ConsensusStatus;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.consensus.voters.VoterPlan;
+import dev.carabiner.internal.mesh.HazelcastMember;
 import dev.carabiner.internal.ports.RaftStatus;
 import dev.carabiner.internal.ports.RaftStatus.State;
 import java.time.Instant;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Describes the state of the consensus to operators, with the next step if one is needed. */
@@ -87,12 +89,32 @@ final class RaftReport {
         String disk = failure + ". This member does not vote, and retries every 5 s";
         boolean alone =
                 plain.group().filter(group -> group.voters().size() == 1).isPresent() && plain.isLost();
+        return explained(
+                plain, alone ? "nothing is granted, renewed or released. " + disk : plain.explanation() + ". " + disk);
+    }
+
+    /** Names the members that Hazelcast lists and this one cannot reach, unless an operator has to act anyway. */
+    static RaftStatus withUnreachable(RaftStatus plain, List<HazelcastMember> members) {
+        return members.isEmpty() || !plain.survivors().isEmpty()
+                ? plain
+                : explained(
+                        plain,
+                        plain.explanation() + ". Hazelcast lists members that this one cannot reach: "
+                                + shown(members));
+    }
+
+    static String shown(List<HazelcastMember> members) {
+        return members.stream().map(HazelcastMember::toString).collect(Collectors.joining(", "))
+                + " (expected: cluster.meshPort open between all members, or that Hazelcast expels them)";
+    }
+
+    private static RaftStatus explained(RaftStatus plain, String explanation) {
         return new RaftStatus(
                 plain.state(),
                 plain.members(),
                 plain.required(),
                 plain.survives(),
-                alone ? "nothing is granted, renewed or released. " + disk : plain.explanation() + ". " + disk,
+                explanation,
                 plain.group(),
                 plain.survivors());
     }

@@ -219,6 +219,24 @@ public final class OtherMembers {
         return Stream.concat(liveness.staying(), peers.connected().stream().filter(id -> !liveness.isKnown(id)));
     }
 
+    /**
+     * Whether each member that Hazelcast lists has said within the last second which generation it
+     * is in. A connection alone is too little: after a cut, it opens before the news arrive.
+     */
+    public boolean hearsHazelcastMembers() {
+        return peers.reachesHazelcastMembers()
+                && peers.hazelcastMembers().stream().allMatch(liveness::isReachable);
+    }
+
+    /** Returns the connected members that Hazelcast lists, and that are not known to be fresh. */
+    public Stream<String> hazelcastMembersWithGroup() {
+        return peers.hazelcastMembers().stream().filter(id -> !fresh.containsKey(id));
+    }
+
+    public boolean isInOtherGroup(String id) {
+        return inOtherGroup.contains(id);
+    }
+
     /** Counts the other seats of a generation that are vacant, or whose voter matches. */
     public long count(Generation generation, Predicate<String> filter) {
         return generation.voters().stream()
