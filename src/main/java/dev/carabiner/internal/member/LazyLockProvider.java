@@ -54,13 +54,13 @@ public final class LazyLockProvider implements LockProvider {
             LOG.log(
                     Level.WARNING,
                     "the cluster may run with fewer than three voters (cluster.raft: auto): if one dies or"
-                            + " is cut off, a lock may be granted twice or forgotten; for safe locks, run at least"
-                            + " three members and list them in cluster.join");
+                            + " is cut off, a lock may be granted twice or forgotten; for safe locks, set"
+                            + " remote.members, or run at least three members and list them in cluster.join");
         }
     }
 
     private String progress() {
-        return member.map(MemberService::progress).orElse("starting");
+        return member.map(MemberService::stateOfLocks).orElse("starting");
     }
 
     private Future<Void> depart() {

@@ -116,8 +116,8 @@ public final class MemberService {
      */
     public static MemberService of(Vertx vertx, LockObserver observer, EntityObserver entityObserver) {
         MemberService service = new MemberService(vertx, ClusterMember.of(vertx), observer, entityObserver);
-        service.cluster.lockProvider(
-                new QueueingLockProvider(service.vertx, service::sharedDataLocks, service::progress, service::depart));
+        service.cluster.lockProvider(new QueueingLockProvider(
+                service.vertx, service::sharedDataLocks, service::stateOfLocks, service::depart));
         return service;
     }
 
@@ -211,6 +211,11 @@ public final class MemberService {
     /** Tells people what this member is waiting for. */
     public String progress() {
         return progress.text();
+    }
+
+    /** Tells people why {@code getLock} gets no response. */
+    String stateOfLocks() {
+        return joined.isPresent() ? cluster.raftStatus().explanation() : progress();
     }
 
     /**

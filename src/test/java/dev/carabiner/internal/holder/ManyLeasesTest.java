@@ -145,7 +145,8 @@ final class ManyLeasesTest {
         cluster.time.passMillis(2_000);
 
         assertThat(all).allMatch(Future::succeeded);
-        assertThat(requests).hasSize(1_201);
+        // Two iterations send 1,024, of which the member takes 1,000. The rest waits behind the refused ones.
+        assertThat(requests).hasSize(1_224);
     }
 
     @Test

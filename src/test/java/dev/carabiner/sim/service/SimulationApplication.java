@@ -1,12 +1,11 @@
 package dev.carabiner.sim.service;
 
 import dev.carabiner.internal.holder.HolderLocks;
-import dev.carabiner.internal.holder.lease.HolderContext;
 import dev.carabiner.internal.lock.shareddata.MemberLocks;
 import dev.carabiner.internal.lock.shareddata.SharedDataLocks;
 import dev.carabiner.internal.protocol.LockBounds;
-import dev.carabiner.internal.values.LeaseId;
 import dev.carabiner.internal.values.LeaseRequest;
+import dev.carabiner.internal.values.LockName;
 import dev.carabiner.sim.SimContext;
 import dev.carabiner.sim.locks.Demand;
 import dev.carabiner.sim.locks.HolderLife;
@@ -14,13 +13,12 @@ import dev.carabiner.sim.locks.Work;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Random;
 
 /**
@@ -43,8 +41,8 @@ final class SimulationApplication {
 
     // Owned by the simulation, which has one thread.
     private final Map<String, Demand> demands = new HashMap<>();
-    /** Calls of {@code getLock} have no name. They draw their lease ids in order, but not all reach the link. */
-    private final Queue<Demand> getLocks = new ArrayDeque<>();
+    /** Calls of {@code getLock} name no holder. So each has its own instance of its lock's name. */
+    private final IdentityHashMap<String, Demand> getLocks = new IdentityHashMap<>();
 
     private final List<SimulationVerticle> verticles = new ArrayList<>();
     private Optional<SharedDataLocks> sharedData = Optional.empty();
@@ -54,13 +52,11 @@ final class SimulationApplication {
     static SimulationApplication inMember(SimulationCluster cluster, SimulationNode node) {
         SimulationApplication application =
                 new SimulationApplication(cluster, node.context(), new SimulationLink.Inside(node, node.link(BOUNDS)));
-        Map<LeaseId, Demand> asked = new HashMap<>();
-        HolderContext holder = application.holder.reportingLeaseIds(id -> asked.put(id, application.getLocks.remove()));
         SimulationLink link = new SimulationLink(
                 cluster,
                 new SimulationLink.Inside(node, node.link(SharedDataLocks.BOUNDS)),
-                request -> asked.get(request.key().leaseId()));
-        application.sharedData = Optional.of(new SharedDataLocks(holder, link, node.id()));
+                request -> application.getLocks.get(request.key().lock().value()));
+        application.sharedData = Optional.of(new SharedDataLocks(application.holder, link, node.id()));
         return application;
     }
 
@@ -206,9 +202,7 @@ final class SimulationApplication {
     Demand demand(String caller, Demand.Kind kind, Demand.Origin origin) {
         Demand demand = cluster.history().demand(caller + "/" + demands.size(), kind, origin);
         demands.put(demand.name, demand);
-        if (kind == Demand.Kind.GET_LOCK) {
-            getLocks.add(demand);
-        }
+
         note(demand + " is asked for");
         return demand;
     }
@@ -231,6 +225,13 @@ final class SimulationApplication {
 
     HolderLocks locks() {
         return locks;
+    }
+
+    /** Returns the name by which the link recognizes the requests of this call of {@code getLock}. */
+    LockName nameFor(Demand getLock, String lock) {
+        String own = String.valueOf(lock.toCharArray());
+        getLocks.put(own, getLock);
+        return new LockName(own);
     }
 
     /** What serves {@code getLock}; empty in a client. */

@@ -5,8 +5,8 @@ import dev.carabiner.Lease;
 import dev.carabiner.LockException;
 import dev.carabiner.LockOptions;
 import dev.carabiner.LockRequest;
+import dev.carabiner.internal.lock.shareddata.LockTokens;
 import dev.carabiner.internal.lock.shareddata.MemberLocks;
-import dev.carabiner.internal.values.LockName;
 import dev.carabiner.sim.locks.Demand;
 import dev.carabiner.sim.locks.HolderLife;
 import dev.carabiner.sim.locks.Work;
@@ -177,20 +177,14 @@ final class SimulationCaller {
         Demand demand = demand(Demand.Kind.GET_LOCK);
         String lock = anyLock();
         Promise<Void> over = Promise.promise();
-        locks.acquire(new LockName(lock), anyWait().toMillis(), gone.future())
+        locks.acquire(application.nameFor(demand, lock), anyWait().toMillis(), gone.future())
                 .onFailure(over::fail)
                 .onSuccess(held -> loop.run(() -> {
                     Promise<Void> done = Promise.promise();
                     if (isGone() || application.vertxClosed().isComplete()) {
                         done.complete();
                     } else {
-                        long token = demand.grants()
-                                .findFirst()
-                                .orElseThrow()
-                                .outcome
-                                .orElseThrow()
-                                .token();
-                        Work unused = begin(demand, token, lock, done);
+                        Work unused = begin(demand, LockTokens.of(held), lock, done);
                         application.vertxClosed().onSuccess(done::tryComplete);
                     }
                     done.future().onSuccess(ended -> held.release()).onComplete(over);

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
  * The contexts of one simulated process: that of its holders, and one {@link Loop} for each caller.
  * They are paused and killed together.
  */
-class SimulationHolder implements HolderContext {
+final class SimulationHolder implements HolderContext {
     /** Longer than a release and the next grant take, so that a caller can hear too late. */
     private static final Duration MAX_LAG = Duration.ofMillis(4);
 
@@ -43,23 +43,6 @@ class SimulationHolder implements HolderContext {
         this.name = name;
         this.scheduler = scheduler;
         this.context = context;
-    }
-
-    /** The same context for a second holder, which tells {@code drawn} of each lease id that it draws. */
-    HolderContext reportingLeaseIds(Consumer<LeaseId> drawn) {
-        return new SimulationHolder(scheduler, context) {
-            @Override
-            public LeaseId newLeaseId() {
-                LeaseId id = SimulationHolder.this.newLeaseId();
-                drawn.accept(id);
-                return id;
-            }
-
-            @Override
-            public boolean isCurrent() {
-                return SimulationHolder.this.isCurrent();
-            }
-        };
     }
 
     /** The context of a caller. It runs its tasks in order, each after a short delay. */

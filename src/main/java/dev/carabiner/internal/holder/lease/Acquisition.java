@@ -143,16 +143,24 @@ public final class Acquisition implements LockRequest {
      * @param registrar gets the lease before the caller does
      */
     public void begin(Map<String, Acquisition> pending, Consumer<HolderLease> registrar) {
+        beginWithoutHolding(pending, registrar.andThen(this::give));
+    }
+
+    /**
+     * As {@link #begin}, but the lease does not begin, and {@link #granted} never succeeds. So
+     * {@code keeper} has to renew and release the grant.
+     */
+    public void beginWithoutHolding(Map<String, Acquisition> pending, Consumer<HolderLease> keeper) {
         byLeaseId = pending;
         flow.start(() -> {
             if (phase != Phase.OVER) {
-                sendFirst(registrar);
+                sendFirst(keeper);
             }
         });
     }
 
-    private void sendFirst(Consumer<HolderLease> registrar) {
-        outcome.future().onSuccess(registrar::accept).onSuccess(this::give);
+    private void sendFirst(Consumer<HolderLease> keeper) {
+        outcome.future().onSuccess(keeper::accept);
         try {
             drawLeaseId();
         } catch (OperationFailure refused) {

@@ -96,11 +96,20 @@ public final class HolderLease implements Lease, Holding {
         this.link = link;
         this.key = key;
         this.granted = terms;
-        this.renewals = schedule.map(all -> all.entry(new GrantId(key, terms.token()), new Renewals()));
+        this.renewals = schedule.map(all -> all.entry(grant(), new Renewals()));
         this.latestFromNanos = terms.countsFromNanos();
         this.latestTtlMillis = terms.ttlMillis();
         this.renewing = schedule.isPresent();
         this.untilNanos = terms.untilNanos();
+    }
+
+    public GrantId grant() {
+        return new GrantId(key, granted.token());
+    }
+
+    /** Returns the time from which the holder counts the first time to live. */
+    public long grantedNanos() {
+        return granted.countsFromNanos();
     }
 
     @Override

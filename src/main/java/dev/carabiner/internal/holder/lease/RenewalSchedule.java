@@ -119,7 +119,7 @@ public final class RenewalSchedule {
          * @param before how many leases have done so before this one
          */
         @SuppressWarnings("ReferenceEquality") // Which set it is, not what it holds.
-        void reconnected(int before) {
+        public void reconnected(int before) {
             long nanos = context.nanoTime() + Math.max(0, before - MIN_WINDOW) * RECONNECT_INTERVAL.toNanos();
             if (before < MIN_WINDOW || (place == scheduled && nanos - atNanos < 0)) {
                 schedule(nanos);

@@ -5,6 +5,7 @@ import dev.carabiner.LockException;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.protocol.LockFailures;
 import io.vertx.core.json.JsonObject;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** Translates failures of the service for a holder and its callers. */
@@ -46,6 +47,15 @@ public final class ServiceErrors {
         }
         JsonObject details = failure instanceof OperationFailure error ? error.details() : new JsonObject();
         return new LockException(code(failure).label(), String.valueOf(failure.getMessage()), details);
+    }
+
+    /** The reverse of {@link #forCaller}. */
+    public static OperationFailure asResponse(LockException failure) {
+        ErrorCode code = Arrays.stream(ErrorCode.values())
+                .filter(known -> is(known, failure))
+                .findFirst()
+                .orElse(ErrorCode.UNAVAILABLE);
+        return new OperationFailure(code, String.valueOf(failure.getMessage()), failure.details());
     }
 
     public static LockException unavailable(String message) {

@@ -80,7 +80,7 @@ public final class QueueingLockProvider implements LockProvider {
     /**
      * @param start makes the member join, or waits until it has joined; called again after a
      *     failure
-     * @param progress describes what the member is waiting for, for the message of a timeout
+     * @param progress describes the state of the service, for the message of a timeout
      * @param depart makes the member leave, for {@link #leave}
      */
     public QueueingLockProvider(
@@ -277,14 +277,16 @@ public final class QueueingLockProvider implements LockProvider {
             fail(caller, timedOut(caller, ""));
         } else if (LockFailures.retryAfter(cause).isPresent()) {
             fail(caller, timedOut(caller, ": this member is saturated: " + cause.getMessage()));
-        } else if (justStarted
-                && pending.contains(caller)
-                && code.filter(is -> is == ErrorCode.UNAVAILABLE).isPresent()) {
+        } else if (!code.equals(Optional.of(ErrorCode.UNAVAILABLE)) || !pending.contains(caller)) {
+            fail(caller, cause);
+        } else if (justStarted) {
             // The registers of a new cluster grant nothing for a moment. No lock is held, so a
             // retry is safe.
             var unused = timers.after(RETRY_DELAY, () -> forward(joined, caller));
         } else {
-            fail(caller, cause);
+            // The retries have ended, because the next one would come too late.
+            VertxException timeout = timedOut(caller, ": " + cause.getMessage() + "; " + progress.get());
+            var unused = timers.after(Duration.ofMillis(caller.leftMillis() + 1), () -> fail(caller, timeout));
         }
     }
 

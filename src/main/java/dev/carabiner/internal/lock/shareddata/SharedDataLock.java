@@ -3,11 +3,11 @@ package dev.carabiner.internal.lock.shareddata;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.holder.lease.HolderContext;
+import dev.carabiner.internal.holder.lease.HolderLease;
 import dev.carabiner.internal.holder.lease.LockLink;
 import dev.carabiner.internal.holder.lease.RenewalSchedule;
 import dev.carabiner.internal.holder.lease.RetriedRelease;
 import dev.carabiner.internal.values.FencingToken;
-import dev.carabiner.internal.values.Grant;
 import dev.carabiner.internal.values.GrantId;
 import dev.carabiner.internal.values.LeaseKey;
 import io.vertx.core.AsyncResult;
@@ -30,6 +30,8 @@ import java.util.function.Consumer;
  * release, but then finds that the lease has ended, and does not revive it.
  */
 final class SharedDataLock implements Lock, RenewalSchedule.Listener {
+    static final Duration TTL = Duration.ofSeconds(10);
+
     /** All log messages about such locks share one logger. */
     private static final Logger LOG = System.getLogger(SharedDataLocks.class.getName());
 
@@ -38,11 +40,10 @@ final class SharedDataLock implements Lock, RenewalSchedule.Listener {
     private final Consumer<SharedDataLock> ended;
     private final LeaseKey key;
     private final FencingToken token;
-    private final Duration ttl;
     private final RenewalSchedule.Entry renewals;
     private final Promise<Void> freed = Promise.promise();
 
-    // Owned by the coordination context.
+    // Owned by the holder's context.
     private State state = State.HELD;
     private long renewedUntilNanos;
     private boolean overdue;
@@ -58,18 +59,21 @@ final class SharedDataLock implements Lock, RenewalSchedule.Listener {
             HolderContext context,
             LockLink link,
             RenewalSchedule schedule,
-            Grant grant,
+            HolderLease granted,
             Consumer<SharedDataLock> ended) {
         this.context = context;
         this.link = link;
         this.ended = ended;
-        this.key = grant.request().key();
+        GrantId grant = granted.grant();
+        this.key = grant.key();
         this.token = grant.token();
-        this.ttl = Duration.ofMillis(grant.ttlMillis());
-        long now = context.nanoTime();
-        this.renewedUntilNanos = now + ttl.toNanos();
-        this.renewals = schedule.entry(new GrantId(key, token), this);
-        renewals.renewed(now, grant.ttlMillis());
+        this.renewals = schedule.entry(grant, this);
+        renewed(granted.grantedNanos(), TTL.toMillis());
+    }
+
+    /** See {@link RenewalSchedule.Entry#reconnected}. */
+    void reconnected(int before) {
+        renewals.reconnected(before);
     }
 
     long token() {
@@ -90,8 +94,8 @@ final class SharedDataLock implements Lock, RenewalSchedule.Listener {
     }
 
     /**
-     * Releases the lock, on the coordination context. Completes when an owner has confirmed the
-     * release, or when the retries have failed for {@code ttl}.
+     * Releases the lock, on the holder's context. Completes when an owner has confirmed the
+     * release, or when the retries have failed for {@link #TTL}.
      */
     Future<Void> releaseHere() {
         if (state == State.LOST) {
@@ -100,7 +104,7 @@ final class SharedDataLock implements Lock, RenewalSchedule.Listener {
             freed.complete();
         } else if (state == State.HELD) {
             end(State.RELEASED);
-            RetriedRelease.release(context, link, key, token, ttl.toMillis())
+            RetriedRelease.release(context, link, key, token, TTL.toMillis())
                     .outcome()
                     .onComplete(this::released);
         }
@@ -108,7 +112,7 @@ final class SharedDataLock implements Lock, RenewalSchedule.Listener {
     }
 
     private void end(State last) {
-        assert context.isCurrent() : "not on the coordination context";
+        assert context.isCurrent() : "not on the holder's context";
         state = last;
         renewals.stop();
         ended.accept(this);
@@ -131,7 +135,7 @@ final class SharedDataLock implements Lock, RenewalSchedule.Listener {
     public void renewed(long sentNanos, long ttlMillis) {
         if (state == State.HELD) {
             renewals.renewed(sentNanos, ttlMillis);
-            renewedUntilNanos = sentNanos + ttl.toNanos();
+            renewedUntilNanos = sentNanos + TTL.toNanos();
             overdue = false;
         }
     }
@@ -156,7 +160,7 @@ final class SharedDataLock implements Lock, RenewalSchedule.Listener {
                     Level.WARNING,
                     "lock {0} could not be renewed for {1} s: it may no longer be held",
                     key.lock(),
-                    ttl.toSeconds());
+                    TTL.toSeconds());
         }
     }
 

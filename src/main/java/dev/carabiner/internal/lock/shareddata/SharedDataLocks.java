@@ -1,38 +1,37 @@
 package dev.carabiner.internal.lock.shareddata;
 
 import dev.carabiner.Lease;
+import dev.carabiner.LockException;
+import dev.carabiner.LockOptions;
 import dev.carabiner.internal.base.timing.Deadlines;
+import dev.carabiner.internal.holder.lease.Acquisition;
 import dev.carabiner.internal.holder.lease.HolderContext;
 import dev.carabiner.internal.holder.lease.HolderFlow;
+import dev.carabiner.internal.holder.lease.HolderLease;
 import dev.carabiner.internal.holder.lease.LockLink;
-import dev.carabiner.internal.holder.lease.RetriedRelease;
+import dev.carabiner.internal.holder.lease.ServiceErrors;
 import dev.carabiner.internal.protocol.LockBounds;
-import dev.carabiner.internal.protocol.LockFailures;
-import dev.carabiner.internal.values.Grant;
-import dev.carabiner.internal.values.LeaseKey;
-import dev.carabiner.internal.values.LeaseRequest;
-import dev.carabiner.internal.values.LockMode;
 import dev.carabiner.internal.values.LockName;
-import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.shareddata.Lock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 
 /**
- * Serves {@code vertx.sharedData().getLock} for a member that has joined. The locks are exclusive,
- * are granted in the order of the requests, and occupy no thread. The caller sets no time to live:
- * the member renews the lease while it runs, and the lease expires 10 s after the member has died.
- * A member that is cut off for that long also loses the lease. It logs the loss, and a late release
- * frees no other holder's lock.
+ * Serves {@code vertx.sharedData().getLock}, over the link of a member that has joined, or of a
+ * client. The locks are exclusive, are granted in the order of the requests, and occupy no thread.
+ * The caller sets no time to live: this process renews the lease while it runs, and the lease
+ * expires 10 s after its death. A process that is cut off for that long also loses the lease. It
+ * logs the loss, and a late release frees no other holder's lock.
  */
 public final class SharedDataLocks implements MemberLocks {
-    private static final Duration LEASE_TTL = Duration.ofSeconds(10);
 
     /**
      * Longer waits are cut to this length, so that deadlines do not overflow. There is no other
@@ -41,125 +40,70 @@ public final class SharedDataLocks implements MemberLocks {
      */
     private static final Duration MAX_WAIT = Duration.ofDays(36_500);
 
-    /** The bounds of these locks. {@code locks.ttl} and {@code locks.wait} do not apply. */
-    public static final LockBounds BOUNDS = new LockBounds(LEASE_TTL, LEASE_TTL, LEASE_TTL, MAX_WAIT);
+    /** The bounds in a member, where {@code locks.ttl} and {@code locks.wait} do not apply. */
+    public static final LockBounds BOUNDS =
+            new LockBounds(SharedDataLock.TTL, SharedDataLock.TTL, SharedDataLock.TTL, MAX_WAIT);
 
     /** How long a leaving member waits for its releases. An owner replies within milliseconds. */
     private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(1);
 
     private final HolderContext context;
     private final LockLink link;
-    private final String holder;
+    private final LockOptions options;
     private final HolderFlow flow;
 
-    // Owned by the coordination context.
-    private final Map<LeaseRequest, Promise<Lock>> pendingAcquires = new LinkedHashMap<>();
+    // Owned by the holder's context.
+    private final Map<String, Acquisition> pendingAcquires = new LinkedHashMap<>();
+    /** Also has those that have no lease id yet, and those that are being cancelled. */
+    private final Set<Acquisition> unsettled = new LinkedHashSet<>();
+
     private final Map<String, SharedDataLock> held = new LinkedHashMap<>();
     private boolean closed;
 
     /** @param link responds on {@code context}; used for these locks only */
-    public SharedDataLocks(HolderContext context, LockLink link, String memberName) {
+    public SharedDataLocks(HolderContext context, LockLink link, String holder) {
         this.context = context;
         this.link = link;
-        this.holder = memberName;
+        this.options = LockOptions.defaults()
+                .withTtl(SharedDataLock.TTL)
+                .withoutRenewal()
+                .heldBy(holder);
         this.flow = new HolderFlow(context, link);
-        link.listen(this::lost);
+        link.listen(new LinkListener());
     }
 
     @Override
     public Future<Lock> acquire(LockName lock, long waitMillis, Future<Void> gone) {
         Promise<Lock> caller = Promise.promise();
-        Wait wait = new Wait(context.nanoTime(), Math.min(waitMillis, MAX_WAIT.toMillis()));
-        context.run(() -> flow.start(() -> beginAcquire(lock, wait, caller, gone)));
+        Duration wait = Duration.ofMillis(Math.min(waitMillis, MAX_WAIT.toMillis()));
+        Acquisition acquisition =
+                new Acquisition(context, link, lock.value(), options.waitingFor(wait), flow, Promise.promise());
+        context.run(() -> {
+            if (closed) {
+                caller.fail(left(lock));
+                return;
+            }
+            begin(acquisition, lock, caller);
+            gone.onSuccess(undeployed -> context.run(() -> acquisition.giveUp(
+                    ServiceErrors.unavailable("the verticle that asked for the lock is undeployed"))));
+        });
         return caller.future();
     }
 
-    private record Wait(long sinceNanos, long millis) {
-        long deadlineNanos() {
-            return sinceNanos + millis * 1_000_000;
-        }
-
-        /** Returns 0 after the deadline, so that a last try can still find the lock free. */
-        long leftMillis(long nowNanos) {
-            return Math.max(0, millis - (nowNanos - sinceNanos) / 1_000_000);
-        }
+    private void begin(Acquisition acquisition, LockName lock, Promise<Lock> caller) {
+        Consumer<LockException> refuse = why -> caller.tryFail(closed ? left(lock) : ServiceErrors.asResponse(why));
+        unsettled.add(acquisition);
+        acquisition.settled().onComplete(over -> unsettled.remove(acquisition));
+        acquisition.onCancel(refuse);
+        acquisition.outcome().onFailure(why -> refuse.accept(ServiceErrors.forCaller(why)));
+        acquisition.beginWithoutHolding(pendingAcquires, granted -> caller.complete(register(granted)));
     }
 
-    private void beginAcquire(LockName lock, Wait wait, Promise<Lock> caller, Future<Void> gone) {
-        if (closed) {
-            caller.fail(left(lock));
-            return;
-        }
-        LeaseKey key = new LeaseKey(lock, context.newLeaseId());
-        LeaseRequest request = new LeaseRequest(
-                key, LockMode.EXCLUSIVE, 1, 1, LEASE_TTL.toMillis(), holder, LeaseRequest.NO_METADATA, link.subject());
-        pendingAcquires.put(request, caller);
-        gone.onSuccess(undeployed -> context.run(() -> {
-            Future<?> unused = cancel(request, "the verticle that asked for the lock is undeployed");
-        }));
-        Runnable send = () -> send(request, wait, caller);
-        if (flow.retries().join(wait.sinceNanos(), wait.deadlineNanos(), send).isEmpty()) {
-            send.run();
-        }
-    }
-
-    private void send(LeaseRequest request, Wait wait, Promise<Lock> caller) {
-        if (!pendingAcquires.containsKey(request)) {
-            return;
-        }
-        link.acquire(request, wait.leftMillis(context.nanoTime())).onComplete(response -> {
-            Optional<Duration> pause = response.failed() ? LockFailures.retryAfter(response.cause()) : Optional.empty();
-            if (pause.isPresent()) {
-                var unused = flow.retries()
-                        .add(
-                                pause.get(),
-                                wait.sinceNanos(),
-                                wait.deadlineNanos(),
-                                () -> send(request, wait, caller),
-                                () -> onResponse(request, caller, response));
-            } else {
-                onResponse(request, caller, response);
-            }
-        });
-    }
-
-    private void onResponse(LeaseRequest request, Promise<Lock> caller, AsyncResult<Grant> response) {
-        boolean wanted = pendingAcquires.remove(request) != null;
-        if (response.failed()) {
-            caller.tryFail(response.cause());
-        } else if (wanted) {
-            caller.complete(register(response.result()));
-        } else {
-            Future<Void> unused = register(response.result()).releaseHere();
-        }
-    }
-
-    private SharedDataLock register(Grant grant) {
-        String id = grant.request().key().leaseId().value();
-        SharedDataLock lock = new SharedDataLock(context, link, flow.renewals(), grant, ended -> held.remove(id));
+    private SharedDataLock register(HolderLease granted) {
+        String id = granted.leaseId();
+        SharedDataLock lock = new SharedDataLock(context, link, flow.renewals(), granted, ended -> held.remove(id));
         held.put(id, lock);
         return lock;
-    }
-
-    private Future<?> cancel(LeaseRequest request, String why) {
-        Promise<Lock> caller = pendingAcquires.remove(request);
-        if (caller == null) {
-            return Future.succeededFuture();
-        }
-        caller.fail(LockFailures.unavailable(why));
-        return RetriedRelease.cancel(context, link, request).outcome();
-    }
-
-    private void lost(String leaseId, long token, Lease.Loss how, String reason) {
-        SharedDataLock lock = held.get(leaseId);
-        if (lock != null) {
-            lock.lost(
-                    switch (how) {
-                        case EXPIRED -> "it was not renewed in time";
-                        case GONE -> "released through another member";
-                        case BROKEN -> "broken" + (reason.isEmpty() ? "" : ": " + reason);
-                    });
-        }
     }
 
     private static IllegalStateException left(LockName lock) {
@@ -179,13 +123,51 @@ public final class SharedDataLocks implements MemberLocks {
         context.run(() -> {
             closed = true;
             List<Future<?>> freed = new ArrayList<>();
-            List.copyOf(pendingAcquires.keySet())
-                    .forEach(request -> freed.add(cancel(request, "this member is leaving")));
+            for (Acquisition acquisition : List.copyOf(unsettled)) {
+                acquisition.giveUp(ServiceErrors.closed());
+                freed.add(acquisition.settled());
+            }
             List.copyOf(held.values()).forEach(lock -> freed.add(lock.releaseHere()));
             new Deadlines(context)
                     .within(RELEASE_TIMEOUT, "release", Future.join(freed))
                     .onComplete(over -> done.complete());
         });
         return done.future();
+    }
+
+    private final class LinkListener implements LockLink.Listener {
+        @Override
+        public void lost(String leaseId, long token, Lease.Loss how, String reason) {
+            // Runs as a separate task, because an earlier grant may still be queued on the context.
+            context.run(() -> {
+                SharedDataLock lock = held.get(leaseId);
+                Acquisition acquisition = pendingAcquires.get(leaseId);
+                if (acquisition != null) {
+                    acquisition.onLost();
+                } else if (lock != null && lock.token() == token) {
+                    lock.lost(
+                            switch (how) {
+                                case EXPIRED -> "it was not renewed in time";
+                                case GONE -> "released through another member";
+                                case BROKEN -> "broken" + (reason.isEmpty() ? "" : ": " + reason);
+                            });
+                }
+            });
+        }
+
+        @Override
+        public void disconnected() {
+            context.run(() -> pendingAcquires.values().forEach(Acquisition::watchOutage));
+        }
+
+        @Override
+        public void reconnected() {
+            context.run(() -> {
+                int notified = 0;
+                for (SharedDataLock lock : held.values()) {
+                    lock.reconnected(notified++);
+                }
+            });
+        }
     }
 }
