@@ -3,6 +3,7 @@ package dev.carabiner.client;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.holder.lease.Outage;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -26,9 +27,14 @@ final class Calls {
 
     private final SendWindow window = new SendWindow();
     private final DrainingCalls draining = new DrainingCalls();
+    /** The calls of counters that wait for {@link #resumeAt}: those that were refused, and all later ones. */
+    private final Map<Long, Request> paused = new TreeMap<>();
+
+    private long pauseEndNanos;
     private int waits;
     private int cancels;
     private int renewals;
+    private int counterChanges;
     private long lastId;
 
     /** When a member last granted, renewed or released a lease. */
@@ -79,20 +85,26 @@ final class Calls {
         waits += request.mayWait() ? 1 : 0;
         cancels += request.cancels() ? 1 : 0;
         renewals += request.renews() ? 1 : 0;
+        counterChanges += request.changesCounter() ? 1 : 0;
         return lastId;
     }
 
     private void offer(long id, Request request) {
-        if (!draining.holdsBack(id, request)) {
+        if (draining.holdsBack(id, request)) {
+            return;
+        }
+        if (!paused.isEmpty() && request.isForCounter()) {
+            paused.put(id, request);
+        } else {
             window.add(id, request);
         }
     }
 
-    /** Takes back the messages to entities that the leaving member has not begun, and returns the ids of the others. */
+    /** Takes back the at-most-once calls that the leaving member has not begun, and returns the ids of the others. */
     List<Long> drain(Set<String> begun) {
         List<Long> awaited = new ArrayList<>();
         pending.forEach((id, call) -> {
-            if (!call.isForEntity() || draining.contains(id, call)) {
+            if (!call.isAtMostOnce() || draining.contains(id, call)) {
                 return;
             }
             if (begun.contains(id.toString())) {
@@ -127,12 +139,54 @@ final class Calls {
         removed.ifPresent(request -> {
             byWaitEnd.remove(new WaitEnd(request.waitEndNanos(), id));
             window.remove(id);
+            paused.remove(id);
             draining.remove(id, request, window::add);
             waits -= request.mayWait() ? 1 : 0;
             cancels -= request.cancels() ? 1 : 0;
             renewals -= request.renews() ? 1 : 0;
+            counterChanges -= request.changesCounter() ? 1 : 0;
         });
         return removed;
+    }
+
+    /** Removes a call that a member has refused; empty if it was removed before, or will be sent again. */
+    Optional<Request> removeRefused(long id, OperationFailure refusal, long nowNanos) {
+        Request call = pending.get(id);
+        if (call == null) {
+            return Optional.empty();
+        }
+        Optional<Duration> pause = call.pauseAfter(refusal, nowNanos);
+        if (pause.isEmpty()) {
+            return remove(id);
+        }
+        call.takeBack();
+        window.remove(id);
+        draining.remove(id, call, window::add);
+        if (paused.isEmpty()) {
+            pauseEndNanos = nowNanos + pause.get().toNanos();
+        }
+        paused.put(id, call);
+        return Optional.empty();
+    }
+
+    /**
+     * Puts the paused calls back into the backlog, if their pause is over. It lasts while a change is
+     * in flight, so that a moment comes at which the client can leave its member without losing one.
+     */
+    void resumeAt(long nowNanos) {
+        if (!paused.isEmpty() && nowNanos - pauseEndNanos >= 0 && !anyCounterChangeInFlight()) {
+            paused.forEach(window::add);
+            paused.clear();
+        }
+    }
+
+    /** Whether the end of the current socket would leave the outcome of a change unknown. */
+    boolean anyCounterChangeInFlight() {
+        return counterChanges > 0
+                && pending.entrySet().stream()
+                        .anyMatch(call -> call.getValue().changesCounter()
+                                && call.getValue().isSent()
+                                && !draining.contains(call.getKey(), call.getValue()));
     }
 
     /** Removes all calls that meet the condition, and returns them in order. */
@@ -217,6 +271,7 @@ final class Calls {
     /** Puts all calls back into the backlog, for a new socket. */
     void startOver() {
         window.clear();
+        paused.clear();
         pending.forEach(this::offer);
     }
 

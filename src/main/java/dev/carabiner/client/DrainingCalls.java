@@ -10,22 +10,29 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /**
- * The messages to entities whose replies still come over the socket of a member that leaves. Later
- * messages to their keys wait here, or they could overtake them. Pure; owned by the context of the link.
+ * The at-most-once calls whose responses still come over the socket of a member that leaves. Later
+ * messages to the same entities wait here, or they could overtake them. Changes of counters have no
+ * order. Pure; owned by the context of the link.
  */
 final class DrainingCalls {
     private final Map<String, Key> keys = new HashMap<>();
+    private final Set<Long> counterChanges = new HashSet<>();
 
     private record Key(Set<Long> begun, NavigableMap<Long, Request> waiting) {}
 
     void add(long id, Request request) {
+        if (request.changesCounter()) {
+            counterChanges.add(id);
+            return;
+        }
         keys.computeIfAbsent(request.entityKey(), first -> new Key(new HashSet<>(), new TreeMap<>()))
                 .begun()
                 .add(id);
     }
 
     boolean contains(long id, Request request) {
-        return keyOf(request).filter(key -> key.begun().contains(id)).isPresent();
+        return counterChanges.contains(id)
+                || keyOf(request).filter(key -> key.begun().contains(id)).isPresent();
     }
 
     /** Returns whether the call must not go over the current socket, and then keeps it. */
@@ -33,11 +40,12 @@ final class DrainingCalls {
         Optional<Key> draining = keyOf(request);
         draining.filter(key -> !key.begun().contains(id))
                 .ifPresent(key -> key.waiting().put(id, request));
-        return draining.isPresent();
+        return draining.isPresent() || counterChanges.contains(id);
     }
 
     /** Forgets a call that has ended, and passes on those that have waited for it, in order. */
     void remove(long id, Request request, BiConsumer<Long, Request> freed) {
+        counterChanges.remove(id);
         keyOf(request).ifPresent(key -> {
             key.waiting().remove(id);
             key.begun().remove(id);

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Takes the last replies of entities from the socket of a member that leaves. */
+/** Takes the last responses to at-most-once calls from the socket of a member that leaves. */
 final class DrainingSocket implements MemberSocket.Listener {
     private final Calls calls;
     private final Set<Long> awaited;
@@ -27,7 +27,10 @@ final class DrainingSocket implements MemberSocket.Listener {
         if (message instanceof ServerMessage.Result reply) {
             take(reply.id()).ifPresent(call -> call.succeed(reply.result()));
         } else if (message instanceof ServerMessage.Failure error) {
-            error.id().flatMap(this::take).ifPresent(call -> call.refuse(error.failure()));
+            error.id()
+                    .filter(awaited::remove)
+                    .flatMap(id -> calls.removeRefused(id, error.failure(), System.nanoTime()))
+                    .ifPresent(call -> call.refuse(error.failure()));
         }
         onSettled.run();
     }

@@ -438,7 +438,11 @@ final class ReconnectingSocket {
                 calls.onPingResponse(); // A member responds to it even if it can do nothing else.
             } else {
                 boolean unavailable = message.match(this);
-                connection.ifPresent(current -> current.onResponse(unavailable));
+                // A member that is joining refuses at once. So the client leaves it only between
+                // changes of counters, which the next member can then take.
+                connection
+                        .filter(current -> !unavailable || current.isWelcomed() || !calls.anyCounterChangeInFlight())
+                        .ifPresent(current -> current.onResponse(unavailable));
             }
             sendBacklog();
         }
@@ -451,7 +455,13 @@ final class ReconnectingSocket {
 
         @Override
         public Boolean failure(ServerMessage.Failure message) {
-            message.id().flatMap(calls::remove).ifPresent(call -> call.refuse(message.failure()));
+            Optional<Request> refused =
+                    message.id().flatMap(id -> calls.removeRefused(id, message.failure(), System.nanoTime()));
+            refused.ifPresent(call -> call.refuse(message.failure()));
+            if (message.failure().code() == ErrorCode.INTERNAL) {
+                // A member that is cut off responds so to a change, and must not seem healthy for it.
+                return refused.filter(Request::changesCounter).isPresent();
+            }
             return message.failure().code() == ErrorCode.UNAVAILABLE
                     && !LockFailures.isFormatTooOld(message.failure())
                     && !concernsOnlyEntities(message.failure().details());
@@ -494,6 +504,7 @@ final class ReconnectingSocket {
         calls.removeOverAt(nowNanos).forEach(this::giveUp);
         // Sent later, they would have effects that nobody wants any more.
         outage().ifPresent(outage -> calls.removeWaitsOverAt(outage, nowNanos).forEach(this::giveUp));
+        calls.resumeAt(nowNanos);
         sendBacklog(); // Messages may have waited for one that was given up.
         if (!opened.future().isComplete()) {
             checkConnecting(nowNanos);

@@ -5,7 +5,10 @@ import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.holder.lease.LockLink;
 import dev.carabiner.internal.protocol.AcquireArgs;
 import dev.carabiner.internal.protocol.BadRequests;
+import dev.carabiner.internal.protocol.CounterArgs;
 import dev.carabiner.internal.protocol.EntityArgs;
+import dev.carabiner.internal.protocol.ErrorDetails;
+import dev.carabiner.internal.protocol.LockFailures;
 import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.PlainJson;
 import dev.carabiner.internal.protocol.RenewalsAndReleases;
@@ -112,6 +115,18 @@ final class Request {
         return op.equals(Op.ENTITY_REQUEST.label());
     }
 
+    boolean isForCounter() {
+        return op.equals(Op.COUNTER_GET.label()) || changesCounter();
+    }
+
+    boolean changesCounter() {
+        return Op.changesCounter(op);
+    }
+
+    boolean isAtMostOnce() {
+        return Op.isAtMostOnce(op);
+    }
+
     String entityKey() {
         return args.getValue("entity") + "/" + args.getValue("key");
     }
@@ -160,14 +175,26 @@ final class Request {
      * Whether the client may retry this call although a member may have carried it out. Most
      * operations name a lease or only read. But a retried break of "the current leases" could end a
      * later lease, and a retried drain could stop the member's next incarnation. An entity would
-     * handle a retried message twice.
+     * handle a retried message twice, and a counter would count twice.
      */
     boolean isRetryable() {
         return KNOWN.contains(op)
-                && !isForEntity()
+                && !isAtMostOnce()
                 && !op.equals(Op.MEMBERS_DRAIN.label())
                 && !op.equals(Op.CLUSTER_BEGIN_ANEW.label())
                 && (!op.equals(Op.LOCK_BREAK.label()) || args.containsKey("leaseId") || args.containsKey("tokens"));
+    }
+
+    /**
+     * Returns after which pause to send this call again; empty if the member's error ends it. Only
+     * calls of counters are sent again, and only while a member has the time to respond: a later
+     * attempt would turn a certain refusal into an unknown outcome.
+     */
+    Optional<Duration> pauseAfter(OperationFailure refusal, long nowNanos) {
+        Optional<Duration> pause =
+                refusal.code() == ErrorCode.UNAVAILABLE ? Optional.of(Duration.ZERO) : LockFailures.retryAfter(refusal);
+        return pause.filter(time -> isForCounter()
+                && !isOverAt(nowNanos + time.plus(SILENCE_TIMEOUT).toNanos()));
     }
 
     boolean isSent() {
@@ -261,11 +288,13 @@ final class Request {
         outcome.succeeded(result);
     }
 
-    /** Fails without a response. For a message to an entity, the failure says whether it may have arrived. */
+    /** Fails without a response. For an at-most-once call, the failure says whether it may have arrived. */
     void fail(OperationFailure failure) {
         String why = String.valueOf(failure.getMessage());
         if (isForEntity() && isSent()) {
             outcome.failed(EntityArgs.outcomeUnknown(why));
+        } else if (changesCounter() && isSent()) {
+            outcome.failed(CounterArgs.outcomeUnknown(why));
         } else {
             outcome.failed(
                     isForEntity() && failure.code() == ErrorCode.UNAVAILABLE ? EntityArgs.notDelivered(why) : failure);
@@ -274,6 +303,14 @@ final class Request {
 
     /** Fails with a member's error. Marks a retry, since an earlier attempt may have had effect. */
     void refuse(OperationFailure failure) {
+        if (isForCounter()
+                && failure.code() == ErrorCode.BAD_REQUEST
+                && ErrorDetails.of(failure).isAbout("op")) {
+            outcome.failed(BadRequests.about(
+                    "op",
+                    op + ": the member runs a release without counter operations (expected: a release after 0.4.0)"));
+            return;
+        }
         outcome.failed(
                 retried
                         ? new OperationFailure(

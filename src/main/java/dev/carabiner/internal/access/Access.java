@@ -3,6 +3,7 @@ package dev.carabiner.internal.access;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.protocol.BadRequests;
+import dev.carabiner.internal.protocol.CounterArgs;
 import dev.carabiner.internal.protocol.EntityArgs;
 import dev.carabiner.internal.protocol.ListArgs;
 import dev.carabiner.internal.protocol.LockArgs;
@@ -70,6 +71,9 @@ public final class Access {
             // The locks of the partitions tell who hosts the entities.
             case ENTITY_HOSTS ->
                 List.of(new Need(Right.LOCK_READ, PartitionLocks.prefixOfEntities(EntityArgs.parseName(args))));
+            case COUNTER_GET -> List.of(new Need(Right.COUNTER_READ, CounterArgs.counterIn(args)));
+            case COUNTER_ADD, COUNTER_COMPARE_AND_SET ->
+                List.of(new Need(Right.COUNTER_WRITE, CounterArgs.counterIn(args)));
             case WATCH_STOP, CLUSTER_HEALTH -> List.of(); // They reveal no more than any error does.
         };
     }

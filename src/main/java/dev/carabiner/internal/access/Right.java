@@ -7,6 +7,8 @@ public enum Right {
     RING_READ("ring:read"),
     /** On the names of entities, each followed by a slash and a key. */
     ENTITY_SEND("entity:send"),
+    COUNTER_READ("counter:read"),
+    COUNTER_WRITE("counter:write"),
     /** Every operation, and on every subject's leases. */
     ADMIN("admin");
 
@@ -23,6 +25,6 @@ public enum Right {
 
     /** Returns whether the right can be limited to some names. */
     boolean isOnNames() {
-        return this == LOCK_READ || this == LOCK_WRITE || this == ENTITY_SEND;
+        return this != RING_READ && this != ADMIN;
     }
 }

@@ -7,13 +7,14 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * A right on all lock names that begin with a prefix; the empty prefix covers every name. Written
+ * A right on all names that begin with a prefix; the empty prefix covers every name. Written
  * {@code lock:read}, {@code lock:read:PREFIX}, {@code lock:write}, {@code lock:write:PREFIX},
- * {@code ring:read}, {@code entity:send}, {@code entity:send:PREFIX} or {@code admin}.
+ * {@code ring:read}, {@code entity:send}, {@code entity:send:PREFIX}, {@code counter:read},
+ * {@code counter:read:PREFIX}, {@code counter:write}, {@code counter:write:PREFIX} or {@code admin}.
  */
 public record Scope(Right right, String prefix) {
-    static final String EXPECTED =
-            "lock:read, lock:read:PREFIX, lock:write, lock:write:PREFIX, ring:read, entity:send, entity:send:PREFIX or admin";
+    static final String EXPECTED = "lock:read, lock:read:PREFIX, lock:write, lock:write:PREFIX, ring:read, entity:send,"
+            + " entity:send:PREFIX, counter:read, counter:read:PREFIX, counter:write, counter:write:PREFIX or admin";
 
     public Scope {
         if (!right.isOnNames() && !prefix.isEmpty()) {

@@ -37,8 +37,8 @@ final class TokenCommand implements Callable<Integer> {
             names = "--scope",
             paramLabel = "S",
             required = true,
-            description = "What the token allows: lock:read, lock:write or entity:send, optionally with a name prefix"
-                    + " (lock:write:orders/), ring:read or admin. May be repeated.")
+            description = "What the token allows: lock:read, lock:write, counter:read, counter:write or entity:send,"
+                    + " optionally with a name prefix (lock:write:orders/), ring:read or admin. May be repeated.")
     private List<String> scopes = List.of();
 
     @Option(

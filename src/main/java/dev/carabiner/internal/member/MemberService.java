@@ -323,7 +323,8 @@ public final class MemberService {
                 voters,
                 here.drain(),
                 messaging.hotKeys(),
-                new EntityRequests(vertx, messaging)));
+                new EntityRequests(vertx, messaging),
+                cluster.registers()));
         sharedDataLocks.complete(here.sharedDataLocks());
     }
 

@@ -14,6 +14,7 @@ import dev.carabiner.internal.keyed.HotKeyed;
 import dev.carabiner.internal.lock.diagnosis.BreakNote;
 import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.lock.service.LockMember;
+import dev.carabiner.internal.ports.CounterTable;
 import dev.carabiner.internal.ports.RingView;
 import dev.carabiner.internal.ports.SharedRing;
 import dev.carabiner.internal.protocol.AcquireArgs;
@@ -24,6 +25,7 @@ import dev.carabiner.internal.protocol.Cancelled;
 import dev.carabiner.internal.protocol.CheckArgs;
 import dev.carabiner.internal.protocol.Checked;
 import dev.carabiner.internal.protocol.ClusterDocument;
+import dev.carabiner.internal.protocol.CounterArgs;
 import dev.carabiner.internal.protocol.DiffArgs;
 import dev.carabiner.internal.protocol.Downgraded;
 import dev.carabiner.internal.protocol.DrainArgs;
@@ -87,6 +89,7 @@ public final class MemberOperations implements Operations {
     private final RequestIds requestIds = new RequestIds();
     private final HotKeyed hotKeys;
     private final EntityRequests entities;
+    private final CounterOperations counters;
     private final CallIntake intake;
 
     public MemberOperations(
@@ -98,7 +101,8 @@ public final class MemberOperations implements Operations {
             ClusterOperations cluster,
             MemberDrain drain,
             HotKeyed hotKeys,
-            EntityRequests entities) {
+            EntityRequests entities,
+            CounterTable counters) {
         this.vertx = vertx;
         this.coordination = coordination;
         this.locks = locks;
@@ -110,6 +114,7 @@ public final class MemberOperations implements Operations {
         this.drain = drain;
         this.hotKeys = hotKeys;
         this.entities = entities;
+        this.counters = new CounterOperations(counters);
         this.intake = new CallIntake(
                 new ContextTimers(coordination), locks.coordinator().capacity()::refuse);
     }
@@ -167,8 +172,8 @@ public final class MemberOperations implements Operations {
 
     private <T> void serve(
             MemberSession session, RequestId request, String op, Supplier<Future<T>> work, Completable<T> response) {
-        // A message to an entity outlasts the retirement of its session. The gateway waits for the reply.
-        boolean retires = !op.equals(Op.ENTITY_REQUEST.label());
+        // An at-most-once request outlasts the retirement of its session. The gateway waits for the reply.
+        boolean retires = !Op.isAtMostOnce(op);
         Future<T> outcome;
         try {
             if (retires) {
@@ -266,6 +271,9 @@ public final class MemberOperations implements Operations {
             case ENTITY_REQUEST ->
                 entities.request(EntityArgs.parse(args), session.caller().subject());
             case ENTITY_HOSTS -> entities.hosts(EntityArgs.parseName(args));
+            case COUNTER_GET -> counters.get(CounterArgs.parseGet(args));
+            case COUNTER_ADD -> counters.add(CounterArgs.parseAdd(args));
+            case COUNTER_COMPARE_AND_SET -> counters.compareAndSet(CounterArgs.parseCompareAndSet(args));
             case RING_GET -> withoutArgs(args, () -> ringGet(session));
             case RING_OWNER -> ringOwner(OwnerArgs.parse(args));
             case RING_DIFF -> ringDiff(DiffArgs.parse(args));

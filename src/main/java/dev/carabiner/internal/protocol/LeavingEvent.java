@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Sends a client to another member, while its socket stays open for the replies of entities.
+ * Sends a client to another member, while its socket stays open for the last responses.
  *
- * @param begun the ids of the entity requests that will still get a response. The member refuses all
- *     others that have none yet, including those that it has not read
+ * @param begun the ids of the {@linkplain Op#isAtMostOnce at-most-once} requests that will still get
+ *     a response. The member refuses all others that have none yet, read or not
  */
 public record LeavingEvent(List<String> begun) {
     public static final String NAME = "leaving";

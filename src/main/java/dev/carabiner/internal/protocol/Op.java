@@ -33,7 +33,10 @@ public enum Op {
     WATCH_START("watch.start"),
     WATCH_STOP("watch.stop"),
     ENTITY_REQUEST("entity.request"),
-    ENTITY_HOSTS("entity.hosts");
+    ENTITY_HOSTS("entity.hosts"),
+    COUNTER_GET("counter.get"),
+    COUNTER_ADD("counter.add"),
+    COUNTER_COMPARE_AND_SET("counter.compareAndSet");
 
     private static final Map<String, Op> BY_LABEL =
             Arrays.stream(values()).collect(Collectors.toUnmodifiableMap(Op::label, Function.identity()));
@@ -47,6 +50,18 @@ public enum Op {
     /** The name on the wire, such as {@code lock.acquire}. */
     public String label() {
         return label;
+    }
+
+    public static boolean changesCounter(String label) {
+        return label.equals(COUNTER_ADD.label) || label.equals(COUNTER_COMPARE_AND_SET.label);
+    }
+
+    /**
+     * Whether a repeat of this operation would have its effect twice. For these, {@code unavailable}
+     * means that nothing was done, and a member that leaves responds to all that it has begun.
+     */
+    public static boolean isAtMostOnce(String label) {
+        return label.equals(ENTITY_REQUEST.label) || changesCounter(label);
     }
 
     /** The operation of this name, if there is one. */

@@ -27,7 +27,10 @@ public record WelcomeDocument(
             OWNER,
             Op.ENTITY_REQUEST.label(),
             Op.ENTITY_HOSTS.label(),
-            Op.CLUSTER_HEALTH.label());
+            Op.CLUSTER_HEALTH.label(),
+            Op.COUNTER_GET.label(),
+            Op.COUNTER_ADD.label(),
+            Op.COUNTER_COMPARE_AND_SET.label());
 
     public WelcomeDocument {
         voters = List.copyOf(voters);

@@ -68,6 +68,22 @@ class AccessTest {
         assertThat(refusal("lock:read,lock:write", op, args)).isPresent();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "counter.get, counter:read, counter:write",
+        "counter.add, counter:write, counter:read",
+        "counter.compareAndSet, counter:write, counter:read"
+    })
+    void check_operationOnACounter_needsItsRightOnThatName(String op, String scope, String other) {
+        String args = "{'counter':'a/1'}";
+
+        assertThat(refusal(scope, op, args)).isEmpty();
+        assertThat(refusal(scope + ":a/", op, args)).isEmpty();
+        assertThat(refusal("admin", op, args)).isEmpty();
+        assertThat(refusal(scope + ":b,lock:read,lock:write," + other, op, args))
+                .hasValueSatisfying(refused -> assertThat(refused).hasMessageContaining(scope + ":PREFIX"));
+    }
+
     @Test
     void check_messageToAnEntity_needsAPrefixOfItsNameAndKey() {
         String alice = "{'entity':'accounts','key':'alice','message':1}";
@@ -79,7 +95,7 @@ class AccessTest {
     @ParameterizedTest
     @EnumSource(Op.class)
     void check_nothingGranted_letsNothingThroughButWhatShowsNothing(Op op) {
-        JsonObject args = new JsonObject().put("lock", "a");
+        JsonObject args = JsonObject.of("lock", "a", "counter", "a");
         if (op == Op.WATCH_START) {
             args = new JsonObject("{\"topics\":[\"lock:a\"]}");
         } else if (op == Op.ENTITY_REQUEST) {

@@ -37,8 +37,8 @@ public final class CounterSession {
     /** Changes a counter, with the kind of entry that the cluster has in this format. */
     public Future<Long> count(String counter, OptionalLong expected, long value, int format) {
         if (closed) {
-            return Future.failedFuture(new IllegalStateException("counter " + counter
-                    + ": this member is leaving; nothing was changed (expected: a member that stays)"));
+            return Future.failedFuture(
+                    new Counters.NotApplied(counter, "this member is leaving", "a member that stays"));
         }
         long number = ++lastNumber;
         inFlight.add(number);
@@ -54,9 +54,10 @@ public final class CounterSession {
         if (result instanceof OperationResult.Applied applied) {
             return applied.value().map(value -> value.getLong(0)).orElseThrow(() -> new Counters.Full(count));
         }
-        throw new IllegalStateException("counter " + count.counter()
-                + (result instanceof OperationResult.Unknown
-                        ? ": no response; the change may have been applied (expected: a response from a quorum)"
-                        : ": no leader; nothing was changed (expected: a leader elected by a quorum)"));
+        if (result instanceof OperationResult.Unknown) {
+            throw new IllegalStateException("counter " + count.counter()
+                    + ": no response; the change may have been applied (expected: a response from a quorum)");
+        }
+        throw new Counters.NotApplied(count.counter(), "no leader", "a leader elected by a quorum");
     }
 }

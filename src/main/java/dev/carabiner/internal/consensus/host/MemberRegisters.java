@@ -5,7 +5,9 @@ import dev.carabiner.internal.consensus.Consensus;
 import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
 import dev.carabiner.internal.consensus.seat.ConsensusListener;
 import dev.carabiner.internal.consensus.seat.LogLimits;
+import dev.carabiner.internal.consensus.state.Counters;
 import dev.carabiner.internal.mesh.Mesh;
+import dev.carabiner.internal.ports.CounterTable;
 import dev.carabiner.internal.ports.Distances;
 import dev.carabiner.internal.ports.JournalStats;
 import dev.carabiner.internal.ports.LiveMembers;
@@ -28,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * Gives access to the registers, and to what the {@link ConsensusHost} knows of the cluster. Any
  * thread may call its methods, and their futures complete on the context of the caller.
  */
-public final class MemberRegisters implements LiveMembers {
+public final class MemberRegisters implements LiveMembers, CounterTable {
     private final Vertx vertx;
     private final Mesh mesh;
     private final Optional<DataDirectory> directory;
@@ -116,8 +118,17 @@ public final class MemberRegisters implements LiveMembers {
     }
 
     /** Changes a counter once; see {@link Consensus#count}. */
-    Future<Long> count(String counter, OptionalLong expected, long value) {
+    @Override
+    public Future<Long> count(String counter, OptionalLong expected, long value) {
         return call(() -> host.count(counter, expected, value));
+    }
+
+    @Override
+    public FailureKind kindOf(Throwable failure) {
+        if (failure instanceof Counters.Full) {
+            return FailureKind.FULL;
+        }
+        return failure instanceof Counters.NotApplied ? FailureKind.NOT_APPLIED : FailureKind.UNKNOWN;
     }
 
     /**

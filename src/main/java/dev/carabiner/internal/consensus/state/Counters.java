@@ -52,6 +52,15 @@ public final class Counters {
         }
     }
 
+    /** Reports that no leader has accepted a change, so that its caller may repeat it. */
+    public static final class NotApplied extends IllegalStateException {
+        private static final long serialVersionUID = 1L;
+
+        public NotApplied(String counter, String why, String expected) {
+            super("counter " + counter + ": " + why + "; nothing was changed (expected: " + expected + ")");
+        }
+    }
+
     /** The results of the operations that one member may still retry, by their numbers. */
     private record Session(long lowestOpen, TreeMap<Long, Long> results) {
         Session copy() {

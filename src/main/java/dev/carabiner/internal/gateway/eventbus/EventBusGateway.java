@@ -5,7 +5,7 @@ import dev.carabiner.internal.access.Caller;
 import dev.carabiner.internal.base.text.OwnJson;
 import dev.carabiner.internal.base.trace.RequestId;
 import dev.carabiner.internal.base.trace.RequestIds;
-import dev.carabiner.internal.gateway.EntityReplies;
+import dev.carabiner.internal.gateway.AwaitedReplies;
 import dev.carabiner.internal.gateway.Failures;
 import dev.carabiner.internal.gateway.Gateway;
 import dev.carabiner.internal.gateway.GatewayObserver;
@@ -56,7 +56,7 @@ public final class EventBusGateway {
     private final ObservedOperations operations;
     private final Session session;
     private final Context context;
-    private final EntityReplies replies = new EntityReplies();
+    private final AwaitedReplies replies = new AwaitedReplies();
     private final MessageConsumer<Object> consumer;
 
     private EventBusGateway(Vertx vertx, ObservedOperations operations, Caller caller) {
@@ -88,7 +88,7 @@ public final class EventBusGateway {
         return consumer.unregister()
                 .eventually(session::retire)
                 .eventually(() -> CallerPromise.call(
-                        context.owner(), context, () -> replies.await(context, EntityReplies.DRAIN_TIMEOUT)))
+                        context.owner(), context, () -> replies.await(context, AwaitedReplies.DRAIN_TIMEOUT)))
                 .onComplete(retired -> session.close(Session.Close.BY_SERVER));
     }
 

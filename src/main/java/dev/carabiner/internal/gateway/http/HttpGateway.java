@@ -4,7 +4,7 @@ import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.access.Caller;
 import dev.carabiner.internal.gateway.AdmittedRequest;
-import dev.carabiner.internal.gateway.EntityReplies;
+import dev.carabiner.internal.gateway.AwaitedReplies;
 import dev.carabiner.internal.gateway.Exchange;
 import dev.carabiner.internal.gateway.Failures;
 import dev.carabiner.internal.gateway.ObservedOperations;
@@ -162,7 +162,7 @@ public final class HttpGateway {
         }
         noteIdle();
         return idle.future()
-                .timeout(EntityReplies.DRAIN_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                .timeout(AwaitedReplies.DRAIN_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                 .otherwiseEmpty();
     }
 }

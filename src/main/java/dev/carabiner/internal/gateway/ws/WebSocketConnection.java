@@ -4,8 +4,8 @@ import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.base.timing.PeerSilence;
 import dev.carabiner.internal.base.trace.RequestId;
+import dev.carabiner.internal.gateway.AwaitedReplies;
 import dev.carabiner.internal.gateway.ClientRates;
-import dev.carabiner.internal.gateway.EntityReplies;
 import dev.carabiner.internal.gateway.Failures;
 import dev.carabiner.internal.gateway.ObservedOperations;
 import dev.carabiner.internal.gateway.RenewalCharges;
@@ -74,7 +74,7 @@ final class WebSocketConnection {
     private final SocketIntake intake;
     private final InFlightLimit inFlight;
     private final PeerSilence silence;
-    private final EntityReplies replies = new EntityReplies();
+    private final AwaitedReplies replies = new AwaitedReplies();
 
     private boolean welcomed;
     private boolean broken;
@@ -200,7 +200,7 @@ final class WebSocketConnection {
     private Future<Void> announceLeaving() {
         principal.closeSession(Close.BY_SERVER); // However the socket ends now, the client keeps its leases.
         sendEvent(LeavingEvent.NAME, new LeavingEvent(replies.ids()).toJson());
-        return replies.await(context, EntityReplies.DRAIN_TIMEOUT);
+        return replies.await(context, AwaitedReplies.DRAIN_TIMEOUT);
     }
 
     /** Closes the socket now, even if requests are in flight. */
@@ -318,7 +318,7 @@ final class WebSocketConnection {
     private static boolean isRetriedElsewhere(Subprotocol.Request request, Throwable cause) {
         return cause instanceof OperationFailure failure
                 && failure.code() == ErrorCode.UNAVAILABLE
-                && !request.op().equals(Op.ENTITY_REQUEST.label());
+                && !Op.isAtMostOnce(request.op());
     }
 
     private void authenticateWhenPrepared(Subprotocol.Request request) {

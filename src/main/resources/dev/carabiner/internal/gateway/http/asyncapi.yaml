@@ -188,7 +188,7 @@ channels:
                   type: array
                   description: |
                     What this member serves and older ones do not: `lock.renewAll`, `lock.names`, `holding`, `owner`, `entity.request`,
-                    `entity.hosts`, `cluster.health`. Read it anew on each socket, and
+                    `entity.hosts`, `cluster.health`, `counter.get`, `counter.add`, `counter.compareAndSet`. Read it anew on each socket, and
                     ignore unknown entries. Members of older releases omit the field.
                   items: {type: string}
       ping.event:
@@ -213,7 +213,7 @@ channels:
               properties:
                 begun:
                   type: array
-                  description: The ids of the entity requests that will still get a response. All other open ones are refused.
+                  description: The ids of the entity requests and changes of counters that will still get a response. All other open ones are refused.
                   items: {type: string}
       lock.lost:
         summary: A lease that was last acquired or renewed over this socket has ended

@@ -46,6 +46,8 @@ tags:
     description: The members of the cluster.
   - name: entities
     description: The live instances of keys, which members host.
+  - name: counters
+    description: Shared integers of 64 bits, the same as `getCounter` of Vert.x returns on members.
   - name: upkeep
     description: For probes, scrapers and tools.
 
@@ -909,6 +911,126 @@ paths:
         '500': {$ref: '#/components/responses/Internal'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /v1/counters/{counter}:
+    get:
+      operationId: counter.get
+      tags: [counters]
+      summary: Returns the value of a counter
+      description: A counter that was never changed is 0. Safe to retry.
+      security: [{}, {token: ['counter:read']}]
+      parameters:
+        - {$ref: '#/components/parameters/Counter'}
+      responses:
+        '200':
+          description: The value.
+          content:
+            application/json:
+              schema:
+                type: object
+                additionalProperties: true
+                required: [value]
+                properties:
+                  value: {$ref: '#/components/schemas/CounterValue'}
+              examples:
+                result: {value: {value: 41}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /v1/counters/{counter}/add:
+    post:
+      operationId: counter.add
+      tags: [counters]
+      summary: Adds to a counter, and returns its new value
+      description: |
+        `delta` may be negative, and the sum wraps around. **Not safe to retry,** except after `unavailable` or `too_many`
+        from a member: those mean that nothing was changed. After `internal`, the change may have been applied. A proxy may
+        answer 503 to a change that was applied, and proxies and HTTP libraries may repeat a POST by themselves.
+        `too_many` without `details.retryAfter` means that the cluster has no room for a further counter.
+      security: [{}, {token: ['counter:write']}]
+      parameters:
+        - {$ref: '#/components/parameters/Counter'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [delta]
+              properties:
+                delta: {$ref: '#/components/schemas/CounterValue'}
+            examples:
+              increment: {value: {delta: 1}}
+      responses:
+        '200':
+          description: The value after the addition.
+          content:
+            application/json:
+              schema:
+                type: object
+                additionalProperties: true
+                required: [value]
+                properties:
+                  value: {$ref: '#/components/schemas/CounterValue'}
+              examples:
+                result: {value: {value: 42}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/Unsupported'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /v1/counters/{counter}/compare-and-set:
+    post:
+      operationId: counter.compareAndSet
+      tags: [counters]
+      summary: Sets a counter to `value` if it is `expected`
+      description: It fails as `counter.add` does, and is likewise **not safe to retry.**
+      security: [{}, {token: ['counter:write']}]
+      parameters:
+        - {$ref: '#/components/parameters/Counter'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [expected, value]
+              properties:
+                expected: {$ref: '#/components/schemas/CounterValue'}
+                value: {$ref: '#/components/schemas/CounterValue'}
+            examples:
+              reset: {value: {expected: 42, value: 0}}
+      responses:
+        '200':
+          description: Whether the counter had the expected value, and was set.
+          content:
+            application/json:
+              schema:
+                type: object
+                additionalProperties: true
+                required: [set]
+                properties:
+                  set: {type: boolean}
+              examples:
+                result: {value: {set: true}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/Unsupported'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /v1/members:
     get:
       operationId: members.list
@@ -1241,7 +1363,7 @@ components:
       description: |
         An access token or a JWT, in the header `Authorization: Bearer …`, never in a query string. The setting `auth.mode`
         of the member decides which of them it needs. With `none`, the default, every client that reaches the gateway may
-        do everything; this mode needs a loopback `http.host`. Each operation lists the scopes that it needs. `lock:*`
+        do everything; this mode needs a loopback `http.host`. Each operation lists the scopes that it needs. `lock:*` and `counter:*`
         scopes can be narrowed to names with a prefix. `renew`, `renewAll`, `release`, `downgrade` and `cancel` also need the
         subject that took the lease, or `admin`.
 
@@ -1253,6 +1375,13 @@ components:
       description: The name of the lock, percent-encoded.
       schema: {$ref: '#/components/schemas/LockName'}
       example: orders/42
+    Counter:
+      name: counter
+      in: path
+      required: true
+      description: The name of the counter, percent-encoded. It follows the rules for the names of locks.
+      schema: {$ref: '#/components/schemas/LockName'}
+      example: invoices/2027
     Version:
       name: version
       in: query
@@ -1310,6 +1439,11 @@ components:
       minLength: 1
       maxLength: 512
       pattern: '^(?!\.\.?(?![\s\S]))[^\u0000-\u001f\u007f-\u009f]+(?![\s\S])'
+    CounterValue:
+      type: integer
+      format: int64
+      minimum: -9223372036854775808
+      maximum: 9223372036854775807
     EntityName:
       type: string
       title: the name of entities

@@ -11,6 +11,7 @@ import dev.carabiner.internal.protocol.AcquireArgs;
 import dev.carabiner.internal.protocol.BeginAnewArgs;
 import dev.carabiner.internal.protocol.BreakArgs;
 import dev.carabiner.internal.protocol.CheckArgs;
+import dev.carabiner.internal.protocol.CounterArgs;
 import dev.carabiner.internal.protocol.DiffArgs;
 import dev.carabiner.internal.protocol.DrainArgs;
 import dev.carabiner.internal.protocol.EntityArgs;
@@ -90,6 +91,9 @@ class ContractTest {
                         case LOCK_DEADLOCKS -> NoArgs.parse(args);
                         case ENTITY_REQUEST -> EntityArgs.parse(args);
                         case ENTITY_HOSTS -> EntityArgs.parseName(args);
+                        case COUNTER_GET -> CounterArgs.parseGet(args);
+                        case COUNTER_ADD -> CounterArgs.parseAdd(args);
+                        case COUNTER_COMPARE_AND_SET -> CounterArgs.parseCompareAndSet(args);
                         case LOCK_LIST, LOCK_NAMES -> ListArgs.parse(args);
                         case LOCK_CHECK -> CheckArgs.parse(args);
                         case LOCK_BREAK -> BreakArgs.parse(args);

@@ -148,6 +148,8 @@ public final class WireOperations implements Operations {
             case LOCK_HISTORY ->
                 JsonObject.of("lock", "orders/42", "leases", JsonArray.of(), "incomplete", JsonArray.of());
             case ENTITY_REQUEST -> JsonObject.of("reply", 110);
+            case COUNTER_GET, COUNTER_ADD -> JsonObject.of("value", 42);
+            case COUNTER_COMPARE_AND_SET -> JsonObject.of("set", true);
             case ENTITY_HOSTS -> JsonObject.of("entity", "accounts", "hosts", JsonArray.of());
             case LOCK_DEADLOCKS -> JsonObject.of("deadlocks", JsonArray.of(), "silent", JsonArray.of());
             case LOCK_LIST -> new LockPage(List.of(lock(), free()), Optional.of("orders/43")).toJson();

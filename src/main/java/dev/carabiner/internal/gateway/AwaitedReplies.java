@@ -11,16 +11,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** The messages that a gateway has passed on to entities, until each has its response. Owned by one context. */
-public final class EntityReplies {
+/** The {@linkplain Op#isAtMostOnce at-most-once} requests of a gateway, until each has its response. Owned by one context. */
+public final class AwaitedReplies {
     /** How long a member that stops waits for them. */
     public static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(10);
 
     private final Map<Promise<Void>, String> ids = new LinkedHashMap<>();
 
-    /** Tracks a request if it is for an entity. Run the result after its response has been sent. */
+    /** Tracks a request if it is of that kind. Run the result after its response has been sent. */
     public Runnable track(String op, String id) {
-        if (!op.equals(Op.ENTITY_REQUEST.label())) {
+        if (!Op.isAtMostOnce(op)) {
             return () -> {};
         }
         Promise<Void> responded = Promise.promise();
