@@ -1,7 +1,7 @@
 /** The connection to the members, over one WebSocket after another. */
 
 import { badRequest, CarabinerError, unavailable } from './base.js';
-import { DrainingCalls } from './draining.js';
+import { AT_MOST_ONCE, DrainingCalls } from './draining.js';
 import { exactly, parseWithBigInts, unmarkNumbers } from './json.js';
 import { CredentialRefusals } from './refusals.js';
 import { SendWindow, UNREAD_LIMIT } from './window.js';
@@ -45,7 +45,7 @@ const DEFAULT_WAITS = { __proto__: null, 'lock.acquire': 0, 'entity.request': 30
 const REPEATABLE = new Set(['lock.acquire', 'lock.renew', 'lock.release', 'lock.downgrade', 'lock.cancel', 'lock.get',
   'lock.list', 'lock.names', 'lock.history', 'lock.deadlocks',
   'lock.check', 'entity.hosts', 'ring.get', 'ring.owner', 'ring.diff', 'members.list', 'cluster.get', 'watch.start',
-  'watch.stop', 'cluster.health']);
+  'watch.stop', 'cluster.health', 'counter.get']);
 
 /** Operations that go first and get as much room again, so that waits never keep a lease from being renewed or ended. */
 const UPKEEP = new Set(['lock.renew', 'lock.renewAll', 'lock.release', 'lock.downgrade', 'lock.cancel']);
@@ -305,7 +305,9 @@ export class Link {
     const concernsEntities = this.#marksLostQuorum
       ? 'delivered' in failure.details && !failure.details.noQuorum
       : failure.details.loadFailed;
-    if (failure.code !== 'unavailable' || isTooOld(failure) || concernsEntities) {
+    // A member that is cut off answers a change of a counter with `internal`, and must not seem healthy for it.
+    const isRefusal = code === 'unavailable' || (code === 'internal' && call?.op.startsWith('counter.'));
+    if (!isRefusal || isTooOld(failure) || concernsEntities) {
       this.#refusals = 0;
     } else if (this.#refusals++ === 0) {
       this.#firstRefusalAt = this.#clock.now();
@@ -332,13 +334,13 @@ export class Link {
   }
 
   /**
-   * Moves on, and keeps the socket of the leaving member for the replies of entities.
+   * Moves on, and keeps the socket of the leaving member for the replies of entities and counters.
    *
    * @param {WebSocket} socket
    * @param {Set<string>} begun the ids of those requests. The member has refused the others
    */
   #drain(socket, begun) {
-    for (const [id, call] of [...this.#calls].filter(([, each]) => each.op === 'entity.request' && !each.drainsOver)) {
+    for (const [id, call] of [...this.#calls].filter(([, each]) => AT_MOST_ONCE.has(each.op) && !each.drainsOver)) {
       if (begun.has(String(id))) {
         call.drainsOver = socket;
         this.#draining.add(id, call);
@@ -734,17 +736,20 @@ function closeEarly(socket, code = 1000) {
 }
 
 /**
- * Fails a call that has no answer. For a message to an entity, `unavailable` means that it was not delivered.
+ * Fails a call that has no answer. For an at-most-once call, `unavailable` means that it was not delivered.
  *
  * @param {{op: string, sentAt: number | null, reject: (failure: CarabinerError) => void}} call
  * @param {CarabinerError} failure
  */
 function failUnanswered({ op, sentAt, reject }, failure) {
-  if (op !== 'entity.request') {
+  if (!AT_MOST_ONCE.has(op)) {
     reject(failure);
   } else if (sentAt === null) {
     reject(new CarabinerError(failure.code, failure.message, { ...failure.details, delivered: false }));
   } else {
-    reject(new CarabinerError('internal', `the message may or may not have been handled: ${failure.message}`));
+    const doubt = op === 'entity.request'
+      ? 'the message may or may not have been handled'
+      : 'the counter may or may not have been changed';
+    reject(new CarabinerError('internal', `${doubt}: ${failure.message}`));
   }
 }

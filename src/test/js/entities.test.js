@@ -93,6 +93,24 @@ test('a member that leaves still replies, and what it has refused follows in the
   assert.equal(replies[3].failure.code, 'internal');
 });
 
+test('a change of a counter is sent again only if a leaving member has not begun it', async t => {
+  const members = new Members();
+  const client = await connected(t, members);
+  const [begun, refused] = [1, 2].map(delta => watched(client.call('counter.add', { counter: 'c', delta })));
+  const old = members.socket;
+  const [{ id }] = members.asked('counter.add');
+
+  old.say({ event: 'leaving', data: { begun: [String(id)] } });
+  old.say({ id, ok: true, result: { value: 1 } });
+  await time.pass(200);
+  members.socket.end(1006);
+  await time.pass(5_000);
+
+  assert.deepEqual(begun.value, { value: 1 });
+  assert.equal(refused.failure.code, 'internal');
+  assert.deepEqual(members.asked('counter.add').map(({ args }) => args.delta), [1, 2, 2]);
+});
+
 test('a type without a host costs no connection', async t => {
   const members = new Members();
   members.welcome = { ...members.welcome, members: ['http://b:8080'], features: ['cluster.health'] };
