@@ -4,11 +4,15 @@ import static dev.carabiner.RollingCluster.THIS;
 import static dev.carabiner.RollingCluster.release;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.client.CarabinerClient;
+import dev.carabiner.client.ClientOptions;
+import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.cli.ChildProcess;
 import dev.carabiner.released.MixedClients;
 import dev.carabiner.released.OutdatedGreeting;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -123,6 +127,24 @@ final class RollingUpgradeIT {
         cluster.awaitNewestFormat();
 
         standing.assertHeldAt(cluster.member(0));
+    }
+
+    @Test
+    void counters_besideMembersOfFormat7_workThroughANewMember_andFailWithTheReasonAtAnOldOne(Vertx vertx)
+            throws Exception {
+        StandingLease unused = cluster.form(3, release(7));
+        cluster.replace(0, THIS);
+        JsonObject args = JsonObject.of("counter", "mixed", "delta", 1);
+        CarabinerClient ofNew = TestCluster.await(CarabinerClient.connect(vertx, ClientOptions.of(cluster.url(0))));
+        CarabinerClient ofOld = TestCluster.await(CarabinerClient.connect(vertx, ClientOptions.of(cluster.url(1))));
+
+        assertThat(TestCluster.await(
+                        ofOld.call("counter.add", args).map("served").otherwise(Throwable::toString)))
+                .contains("a release without counter operations");
+        assertThat(TestCluster.await(ofNew.call("counter.add", args)).getLong("value"))
+                .isEqualTo(1);
+
+        TestCluster.await(ofNew.close().eventually(ofOld::close));
     }
 
     @Test

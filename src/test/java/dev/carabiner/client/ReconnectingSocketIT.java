@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -406,6 +407,37 @@ final class ReconnectingSocketIT {
                         .map(done -> true)
                         .otherwise(false)));
         assertThat(first.asked().size()).isGreaterThanOrEqualTo(3);
+    }
+
+    @Test
+    void counter_whoseSocketEnds_isReadAgain_butNotChangedAgain() {
+        second.echo();
+        ReconnectingSocket link = openedToBoth();
+        Future<JsonObject> add = link.call("counter.add", JsonObject.of());
+        Future<JsonObject> set = link.call("counter.compareAndSet", JsonObject.of());
+        Future<JsonObject> get = link.call("counter.get", JsonObject.of());
+        TestCluster.awaitUntil("all requests", () -> first.asked().size() == 3);
+
+        first.close(1011);
+
+        assertThat(failure(add).code()).isEqualTo(ErrorCode.INTERNAL);
+        assertThat(failure(set).code()).isEqualTo(ErrorCode.INTERNAL);
+        assertThat(TestCluster.await(get)).isEmpty();
+        assertThat(second.asked()).hasSize(1);
+    }
+
+    @Test
+    void counterChanges_thatAJoiningMemberRefuses_goToAnotherOnce() {
+        first.answer((socket, request) -> FakeMember.fail(socket, request, "unavailable"));
+        second.echo();
+        ReconnectingSocket link = openedToBoth();
+
+        List<Future<JsonObject>> changes = IntStream.range(0, 20)
+                .mapToObj(delta -> link.call("counter.add", JsonObject.of("delta", delta)))
+                .toList();
+
+        changes.forEach(TestCluster::await);
+        assertThat(second.asked("counter.add")).hasSize(20).doesNotHaveDuplicates();
     }
 
     @Test

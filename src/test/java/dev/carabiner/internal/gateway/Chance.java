@@ -78,6 +78,9 @@ public final class Chance {
             "lock.list",
             "lock.check",
             "lock.break",
+            "counter.get",
+            "counter.add",
+            "counter.compareAndSet",
             "ring.get",
             "ring.owner",
             "ring.diff",
@@ -118,6 +121,10 @@ public final class Chance {
             "prefix",
             "after",
             "count",
+            "counter",
+            "delta",
+            "expected",
+            "value",
             "key",
             "replicas",
             "from",
@@ -175,6 +182,9 @@ public final class Chance {
             Map.entry("lock.list", List.of("prefix", "after", "count")),
             Map.entry("lock.check", List.of("lock", "token")),
             Map.entry("lock.break", List.of("lock", "leaseId", "tokens", "reason")),
+            Map.entry("counter.get", List.of("counter")),
+            Map.entry("counter.add", List.of("counter", "delta")),
+            Map.entry("counter.compareAndSet", List.of("counter", "expected", "value")),
             Map.entry("ring.owner", List.of("key", "replicas")),
             Map.entry("ring.diff", List.of("from", "to")),
             Map.entry("members.drain", List.of("name")),
@@ -294,7 +304,8 @@ public final class Chance {
             case "onClose" -> quoted(of(List.of("keep", "release")));
             case "metadata" -> object(2);
             case "topics" -> "[" + quoted(of(List.of("members", "ring", "lock:fuzz-1", "locks:fuzz", "locks:"))) + "]";
-            case "leaseId", "holder", "reason", "prefix", "after", "key", "name" -> quoted("fuzz-" + below(50));
+            case "leaseId", "holder", "reason", "prefix", "after", "key", "name", "counter" ->
+                quoted("fuzz-" + below(50));
             default -> Integer.toString(below(2_000));
         };
     }
@@ -323,10 +334,21 @@ public final class Chance {
 
     /** The target of a request. */
     public String target() {
-        StringBuilder text = new StringBuilder(
-                of(List.of("/v1/locks/", "/v1/", "/", "", "/eventbus/", "/v1/ring/owner", "//", "http://x/")));
+        StringBuilder text = new StringBuilder(of(List.of(
+                "/v1/locks/", "/v1/counters/", "/v1/", "/", "", "/eventbus/", "/v1/ring/owner", "//", "http://x/")));
         for (int i = below(4); i > 0; i--) {
-            text.append(oneIn(3) ? of(List.of("acquire", "renew", "release", "websocket", "info", "x")) : word())
+            text.append(
+                            oneIn(3)
+                                    ? of(List.of(
+                                            "acquire",
+                                            "renew",
+                                            "release",
+                                            "add",
+                                            "compare-and-set",
+                                            "websocket",
+                                            "info",
+                                            "x"))
+                                    : word())
                     .append(oneIn(2) ? "/" : "");
         }
         if (oneIn(2)) {

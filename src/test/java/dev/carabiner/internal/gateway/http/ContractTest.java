@@ -134,6 +134,8 @@ class ContractTest {
             texts(rows, op, "leaseId", LeaseId.MAX_LENGTH);
             texts(rows, op, "lock", LockName.MAX_BYTES);
         }
+        texts(rows, Op.COUNTER_ADD, "counter", LockName.MAX_BYTES);
+        integers(rows, Op.COUNTER_ADD, "delta", Long.MIN_VALUE, Long.MAX_VALUE);
         texts(rows, Op.LOCK_GET, "lock", LockName.MAX_BYTES);
         for (String invisible : List.of("..\u2028", "a\u200bb", "a\u2028b")) {
             rows.add(List.of(Op.LOCK_ACQUIRE, "lock", invisible));
@@ -212,6 +214,7 @@ class ContractTest {
 
     private static JsonObject needed(Op op) {
         return switch (op) {
+            case COUNTER_ADD -> JsonObject.of("counter", "a", "delta", 1);
             case LOCK_ACQUIRE, LOCK_GET, LOCK_BREAK -> new JsonObject().put("lock", "a");
             case LOCK_RENEW, LOCK_RELEASE, LOCK_CANCEL ->
                 new JsonObject().put("lock", "a").put("leaseId", "l");
