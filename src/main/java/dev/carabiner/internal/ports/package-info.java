@@ -8,6 +8,7 @@
  * lists the living members. {@link MemberBus} sends a message to one member, {@link BulkBus} a
  * large one, {@link Announcer} one to all others. {@link Timers} and {@link Ticker} provide time.
  * With {@link RaftStatus} and {@link StopReason} the consensus reports on itself.
+ * {@link CounterTable} has the counters.
  *
  * <p>{@link LockProvider} works in the other direction: Vert.x asks the cluster for locks, and a
  * package above this one serves them.
