@@ -15,6 +15,7 @@ import dev.carabiner.internal.gateway.server.Exposure;
 import dev.carabiner.internal.gateway.server.GatewaySettings;
 import dev.carabiner.internal.gateway.server.Gateways;
 import dev.carabiner.internal.gateway.server.MemberLibraries;
+import dev.carabiner.internal.hazelcast.ClusterMember;
 import dev.carabiner.internal.holder.HolderLocks;
 import dev.carabiner.internal.holder.recipes.VertxDeployer;
 import dev.carabiner.internal.member.CloseFutures;
@@ -108,6 +109,7 @@ public final class Carabiner {
         CarabinerClusterManager manager;
         Optional<GatewaySecurity.Tls> tls;
         try {
+            ClusterMember.requireMember(options);
             manager = new CarabinerClusterManager(options);
             tls = options.http()
                     .tls()

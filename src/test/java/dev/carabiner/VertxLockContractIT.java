@@ -14,6 +14,7 @@ import io.vertx.tests.shareddata.ClusteredAsynchronousLockTest;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.junit.After;
 import org.junit.AfterClass;
 import org.junit.BeforeClass;
@@ -24,17 +25,24 @@ import org.junit.Test;
  * manager only. All tests share these members, except those that close one. An operator call breaks
  * the locks that a test has left behind.
  */
-public final class VertxLockContractIT extends ClusteredAsynchronousLockTest {
+public class VertxLockContractIT extends ClusteredAsynchronousLockTest {
     private static ThreeMembers operated;
     private static PlainMembers lasting;
     private static List<Vertx> shared;
+    private static Map<String, String> settings;
 
-    private final PlainMembers members = new PlainMembers(numNodes, Map.of());
+    private final PlainMembers members = new PlainMembers(numNodes, settings);
 
     @BeforeClass
     public static void startShared() throws Exception {
+        startShared(node -> Map.of());
+    }
+
+    /** @param remote returns the settings with which applications use this node from outside; none if they join it */
+    static void startShared(Function<ThreeMembers, Map<String, String>> remote) throws Exception {
         operated = ThreeMembers.start(1, 0, Map.of());
-        lasting = PlainMembers.beside(operated, 3);
+        settings = remote.apply(operated);
+        lasting = settings.isEmpty() ? PlainMembers.beside(operated, 3) : new PlainMembers(3, settings);
         shared = lasting.start(3, new VertxOptions());
     }
 

@@ -124,6 +124,7 @@ public final class CarabinerClient {
                 link,
                 new HolderLocks(
                         context, json, options.holder().isEmpty() ? DefaultHolder.ofClient() : options.holder()));
+        link.owner().ifPresent(embedding -> embedding.takeLink(context, json));
         // Verticles may work under the locks of a client that belongs to Vert.x until they have
         // stopped.
         Closeable closing = done -> {
@@ -215,7 +216,9 @@ public final class CarabinerClient {
      * without a {@code leaseId} or {@code tokens}: a retry could affect a member that has restarted
      * meanwhile, or the lock's next holder. Nor does it retry operations that it does not know.
      * These calls fail with {@code unavailable}, although they may have been carried out.
-     * {@code entity.request} is never retried either, and fails with {@code internal} then.
+     * {@code entity.request}, {@code counter.add} and {@code counter.compareAndSet} are never retried
+     * either, and fail with {@code internal} then. A counter call that a member has refused without
+     * effect is sent again for up to 6 s.
      *
      * <p>The client adds a {@code leaseId} to a {@code lock.acquire} that has none.
      * {@code onClose: release} takes effect at {@link #close} and when the process ends, as long as

@@ -2,6 +2,7 @@ package dev.carabiner.client;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.holder.lease.ClientOwner;
 import dev.carabiner.internal.ports.Ticker;
 import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.protocol.AcquireArgs;
@@ -67,6 +68,7 @@ final class Connection implements MemberSocket.Listener {
     private boolean offersSubprotocol = true;
 
     // What the member of the current socket has announced.
+    private boolean greeted;
     private int frame;
     private JsonObject lastWelcome = JsonObject.of();
 
@@ -90,6 +92,11 @@ final class Connection implements MemberSocket.Listener {
 
     /** Receives the events of a connection. */
     interface User {
+        /** Returns the code that has to approve each member, if there is any. */
+        default Optional<ClientOwner> owner() {
+            return Optional.empty();
+        }
+
         /** A socket is open, and nothing has been sent over it yet. */
         void up();
 
@@ -235,8 +242,10 @@ final class Connection implements MemberSocket.Listener {
 
     @Override
     public void opened(MemberSocket fresh) {
-        // A discovered member gets no call until its welcome has shown which cluster it is in.
-        if (isCurrent(fresh) && discovery.isGiven(fresh.address())) {
+        // Otherwise the member gets no call until its welcome has shown which cluster it is in.
+        if (isCurrent(fresh)
+                && discovery.isGiven(fresh.address())
+                && user.owner().isEmpty()) {
             use(fresh);
         }
     }
@@ -278,6 +287,7 @@ final class Connection implements MemberSocket.Listener {
             return;
         }
         if (message instanceof ServerMessage.Event event && Discovery.EVENTS.contains(event.name())) {
+            greeted = true;
             if (event.data().getValue("frame") instanceof Integer bytes) {
                 frame = bytes;
             }
@@ -285,6 +295,10 @@ final class Connection implements MemberSocket.Listener {
                 user.failed(
                         ClientState.UNAUTHENTICATED,
                         new OperationFailure(ErrorCode.UNAUTHENTICATED, from.address() + " requires a credential"));
+                if (user.owner().isPresent()) {
+                    leave("it requires a credential"); // No welcome will come.
+                    return;
+                }
             }
             if (event.name().equals(Discovery.WELCOME)) {
                 welcomed(from, event.data());
@@ -306,6 +320,7 @@ final class Connection implements MemberSocket.Listener {
         lastWelcome = welcome;
         refusals.forget();
         user.welcomed();
+        user.owner().filter(owner -> !up).ifPresent(owner -> useIfApproved(from, owner));
         if (!options.discovering()) {
             return;
         }
@@ -317,6 +332,16 @@ final class Connection implements MemberSocket.Listener {
         if (!up) {
             use(from);
         }
+    }
+
+    private void useIfApproved(MemberSocket socket, ClientOwner owner) {
+        owner.approve(String.valueOf(lastWelcome.getValue("cluster"))).onComplete(approval -> {
+            if (isCurrent(socket) && approval.succeeded()) {
+                use(socket);
+            } else if (isCurrent(socket)) {
+                leave(String.valueOf(approval.cause().getMessage()));
+            }
+        });
     }
 
     @Override
@@ -334,8 +359,11 @@ final class Connection implements MemberSocket.Listener {
         boolean wasUp = up;
         endSearch();
         lastWelcome = JsonObject.of();
+        greeted = false;
         up = false;
-        offersSubprotocol &= options.discovering() || !closeReason.toString().contains("Invalid subprotocol");
+        offersSubprotocol &= options.discovering()
+                || user.owner().isPresent()
+                || !closeReason.toString().contains("Invalid subprotocol");
         current = Optional.empty();
         lastCloseReason = Optional.of(closeReason);
         LOG.log(wasUp ? Level.INFO : Level.DEBUG, "{0}: {1}", gone.address(), closeReason);
@@ -389,10 +417,12 @@ final class Connection implements MemberSocket.Listener {
         if (refusal.isPresent() && !refusals.areOngoing()) {
             LOG.log(
                     Level.WARNING,
-                    "{0}; the client keeps trying for a minute",
-                    refusal.get().getMessage());
+                    "{0}; the client keeps trying{1}",
+                    refusal.get().getMessage(),
+                    user.owner().isPresent() ? "" : " for a minute");
         }
-        return refusals.givesUpAfter(refusal.isPresent(), rotation.triesPerRound(), ticker.nanoTime());
+        return refusals.givesUpAfter(refusal.isPresent(), rotation.triesPerRound(), ticker.nanoTime())
+                && user.owner().isEmpty();
     }
 
     private boolean canTryAnotherCredential(OperationFailure refusal) {
@@ -462,7 +492,11 @@ final class Connection implements MemberSocket.Listener {
         search.ifPresent(running -> running.tick(nowNanos));
         if (current.filter(socket -> up ? socket.isSilentAt(nowNanos) : isSlowToOpen(socket, nowNanos))
                 .isPresent()) {
-            leave("silent for " + options.silence().toMillis() + " ms");
+            boolean isJoining = !up && greeted && !isWelcomed();
+            leave(
+                    isJoining
+                            ? "it has not joined its cluster"
+                            : "silent for " + options.silence().toMillis() + " ms");
         }
     }
 

@@ -4,6 +4,7 @@ import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.Registration;
 import dev.carabiner.internal.base.text.OwnJson;
+import dev.carabiner.internal.holder.lease.ClientOwner;
 import dev.carabiner.internal.holder.lease.Outage;
 import dev.carabiner.internal.protocol.BadRequests;
 import dev.carabiner.internal.protocol.EntityArgs;
@@ -54,6 +55,7 @@ final class ReconnectingSocket {
 
     private final Vertx vertx;
     private final Context context;
+    private final Optional<ClientOwner> owner;
     private final ClientOptions options;
     private final Credentials credentials;
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
@@ -97,10 +99,12 @@ final class ReconnectingSocket {
         this.vertx = vertx;
         this.options = options;
         this.credentials = credentials;
+        Context caller = vertx.getOrCreateContext();
+        this.owner = Optional.ofNullable(caller.get(ClientOwner.class));
         // A context of its own, which does not close with any other: the timers and sockets of a
         // verticle's context end with that verticle, and those of other contexts end while Vert.x
         // closes, when the client still has leases to release.
-        this.context = Contexts.createLasting(vertx);
+        this.context = owner.isPresent() ? caller : Contexts.createLasting(vertx);
         this.calls = new Calls(options.inFlight());
         this.move = new OwnerMove(vertx, calls, this::sendBacklog);
         this.watcher = new Watcher(
@@ -137,6 +141,10 @@ final class ReconnectingSocket {
             }
         });
         return options.connecting().isZero() ? Future.succeededFuture() : opened.future();
+    }
+
+    Optional<ClientOwner> owner() {
+        return owner;
     }
 
     ClientStates states() {
@@ -371,6 +379,11 @@ final class ReconnectingSocket {
 
     /** Handles the events of the connection. */
     private final class ConnectionEvents implements Connection.User, ServerMessage.Cases<Boolean> {
+        @Override
+        public Optional<ClientOwner> owner() {
+            return owner;
+        }
+
         @Override
         public void up() {
             member = connection.flatMap(Connection::member);

@@ -18,8 +18,8 @@
  *   <li>If a socket ends, the client sends each pending call over the next one, with the same
  *       {@code leaseId} and the rest of its wait. So a call keeps its place in the queue, and the
  *       service grants nothing twice. It does not retry operations that must not happen twice:
- *       {@code lock.break} without a {@code leaseId} or {@code tokens}, {@code members.drain}, and
- *       {@code cluster.beginAnew}.
+ *       {@code lock.break} without a {@code leaseId} or {@code tokens}, {@code members.drain},
+ *       {@code cluster.beginAnew}, messages to entities, and changes of counters.
  *   <li>A renewal or a release queues behind at most {@value SendWindow#SIZE} calls of other kinds.
  *   <li>TLS and the header {@code Host} use the name in an address, whichever IP address is dialed.
  *   <li>A discovered member is never less safe to talk to than the addresses that the user gave.

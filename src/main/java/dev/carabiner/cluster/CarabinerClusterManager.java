@@ -2,14 +2,20 @@ package dev.carabiner.cluster;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
+import dev.carabiner.client.ClientHealth;
 import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.hazelcast.HazelcastCluster;
+import io.vertx.core.Future;
 
 /**
  * Joins Vert.x to a cluster. Unlike the manager that it extends, it serves {@code getLock} from the
  * lock service, and replicates all counters with Raft. So a lock has one holder at a time, and
  * neither locks nor counters block a thread. The lock service starts at the first request for a
  * lock. A member that never requests a lock serves none, but may still be a voter.
+ *
+ * <p>With the setting {@code remote.members}, a cluster of its own serves the locks and counters.
+ * The application then has no vote and no disk, so its processes may come and go. It keeps its own
+ * Hazelcast for maps and the event bus, and starts even while that other cluster is down.
  *
  * <p>One instance joins once, and serves one Vert.x.
  *
@@ -37,6 +43,7 @@ public final class CarabinerClusterManager extends HazelcastCluster {
      */
     public CarabinerClusterManager() {}
 
+    /** Uses only these settings. Ignores the environment and, with a warning, a {@code cluster.xml}. */
     public CarabinerClusterManager(CarabinerOptions options) {
         super(options);
     }
@@ -64,5 +71,15 @@ public final class CarabinerClusterManager extends HazelcastCluster {
     /** Uses a Hazelcast member that the application has started, with these settings of the lock service. */
     public CarabinerClusterManager(HazelcastInstance hazelcast, CarabinerOptions options) {
         super(hazelcast, options);
+    }
+
+    /**
+     * Checks whether a quorum serves locks and counters: that of this cluster, or of
+     * {@code remote.members}. Takes no lock, completes within 2 s, and never fails. All processes
+     * can turn {@code DOWN} together, so keep this out of liveness and readiness probes.
+     */
+    @Override
+    public Future<ClientHealth> checkHealth() {
+        return super.checkHealth();
     }
 }

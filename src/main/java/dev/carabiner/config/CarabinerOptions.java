@@ -34,6 +34,7 @@ public final class CarabinerOptions {
     private final Duration expelAfter;
     private final int priority;
     private final Optional<Path> dataDir;
+    private final Optional<RemoteOptions> remote;
     private final Http http;
     private final AuthOptions auth;
     private final Locks locks;
@@ -85,6 +86,7 @@ public final class CarabinerOptions {
                 settings.wholeSeconds(OptionKey.CLUSTER_EXPEL_AFTER, Duration.ofSeconds(5), Duration.ofHours(1));
         this.priority = settings.integer(OptionKey.CLUSTER_PRIORITY, 0, 100);
         this.dataDir = settings.directory(OptionKey.DATA_DIR);
+        this.remote = RemoteOptions.of(settings);
         this.insecure = settings.flag(OptionKey.INSECURE);
         this.auth = AuthOptions.of(settings);
         this.http = http(settings, auth, insecure);
@@ -288,6 +290,11 @@ public final class CarabinerOptions {
         return dataDir;
     }
 
+    /** Returns the settings {@code remote.*}; empty unless {@code remote.members} is set. */
+    public Optional<RemoteOptions> remote() {
+        return remote;
+    }
+
     public Http http() {
         return http;
     }
@@ -400,6 +407,7 @@ public final class CarabinerOptions {
                 expelAfter,
                 priority,
                 dataDir,
+                remote,
                 http,
                 auth,
                 locks,

@@ -128,6 +128,32 @@ enum OptionKey {
             "path of a directory, one for each member",
             "where the member keeps its journal, so that leases and counters survive a restart of all members; created if missing",
             "each change waits for a disk sync on a quorum"),
+    REMOTE_MEMBERS(
+            "remote.members",
+            "",
+            "up to 100 URLs of gateways; set on all processes of an application, or on none",
+            "for `CarabinerClusterManager` only: a cluster of its own that serves `getLock` and `getCounter`. The application then has no vote and no disk",
+            "one more network hop, and the limits of that cluster's gateways"),
+    REMOTE_PREFIX(
+            "remote.prefix",
+            "",
+            "up to 128 characters of printable ASCII; the same on all processes of an application",
+            "is put before each name of a lock or counter, to keep applications apart that share a cluster",
+            "it counts toward the 512 bytes of a name"),
+    REMOTE_CREDENTIAL("remote.credential", "", "text", "the access token for `remote.members`", ""),
+    REMOTE_CACERT(
+            "remote.cacert",
+            "",
+            "PEM, or the path or `classpath:` location of a PEM file",
+            "CAs to trust for `remote.members`, in place of those of the JVM",
+            ""),
+    REMOTE_CERT("remote.cert", "", "as `remote.cacert`", "the client certificate, if those members require one", ""),
+    REMOTE_KEY(
+            "remote.key",
+            "",
+            "as `remote.cacert`",
+            "private key of that certificate, unless `remote.cert` has it too",
+            ""),
     HTTP_HOST(
             "http.host",
             "127.0.0.1",
@@ -426,9 +452,14 @@ enum OptionKey {
     boolean isList() {
         return switch (this) {
             case CLUSTER_JOIN, CLUSTER_TLS_NAMES, HTTP_NAMES, HTTP_ORIGINS, HTTP_TRUSTED_PROXIES -> true;
-            case CLUSTER_SERIALIZABLE, AUTH_JWT_ALGORITHMS, AUTH_JWT_SCOPES, AUTH_JWT_SUBJECTS -> true;
+            case CLUSTER_SERIALIZABLE, AUTH_JWT_ALGORITHMS, AUTH_JWT_SCOPES, AUTH_JWT_SUBJECTS, REMOTE_MEMBERS -> true;
             default -> false;
         };
+    }
+
+    /** Whether the value may be a secret, which no message shows. */
+    boolean isSecret() {
+        return this == REMOTE_CREDENTIAL || this == REMOTE_CERT || this == REMOTE_KEY;
     }
 
     boolean isFlagOnly() {

@@ -128,8 +128,8 @@ final class OptionsFile {
     }
 
     private InvalidOptionException refused(String key, Node value, String expected) {
-        return new InvalidOptionException(
-                (key.isEmpty() ? "config" : key) + ": " + shown(value) + " (expected: " + expected + ") in " + name);
+        return new InvalidOptionException((key.isEmpty() ? "config" : key) + ": " + Settings.shown(key, shown(value))
+                + " (expected: " + expected + ") in " + name);
     }
 
     private static String shown(Node node) {

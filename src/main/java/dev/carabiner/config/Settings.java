@@ -25,6 +25,8 @@ import java.util.stream.Collectors;
  * throws an exception that names the bounds.
  */
 final class Settings {
+    static final String NOT_SHOWN = "(not shown)";
+
     private static final String PRINTABLE = "printable ASCII without spaces";
     private static final String NONE = "none";
 
@@ -112,9 +114,15 @@ final class Settings {
 
     private static OptionKey known(String path, String value) {
         return OptionKey.of(path)
-                .orElseThrow(() -> new InvalidOptionException(path + ": " + value + " (expected: a known key: "
+                .orElseThrow(() -> new InvalidOptionException(path + ": " + shown(path, value)
+                        + " (expected: a known key: "
                         + Arrays.stream(OptionKey.values()).map(OptionKey::path).collect(Collectors.joining(", "))
                         + ")"));
+    }
+
+    /** Hides each value in the section that has secrets, because its key may be misspelt. */
+    static String shown(String path, String value) {
+        return path.startsWith("remote.") ? NOT_SHOWN : value;
     }
 
     /** Variables of the environment that the platform has set, with their values. */
@@ -340,7 +348,7 @@ final class Settings {
     private String message(OptionKey key, String expected) {
         Text text = texts.get(key);
         String origin = text == null || text.origin().isEmpty() ? "" : " in " + text.origin();
-        return key.path() + ": " + text(key) + " (expected: " + expected + ")" + origin;
+        return key.path() + ": " + (key.isSecret() ? NOT_SHOWN : text(key)) + " (expected: " + expected + ")" + origin;
     }
 
     private <T> T read(OptionKey key, String expected, Function<String, T> reader) {

@@ -12,9 +12,9 @@
  *       class checks them again.
  *   <li>The package reads only the user's name from the process; the caller passes environment and
  *       flags. It looks up no host name and opens no port.
- *   <li>It reads the files of keys and certificates only in {@link TlsFiles#read} and
- *       {@link PemFile#readCertificates}, and then checks them completely. No message shows their
- *       contents.
+ *   <li>It reads the files of keys and certificates only in {@link TlsFiles#read},
+ *       {@link PemFile#readCertificates} and the like methods of {@link RemoteOptions}, and then
+ *       checks them completely. No message shows their contents.
  * </ul>
  *
  * <p>A <b>key</b> is the dotted name of a setting ({@code locks.ttl.default}); its <b>text</b> is

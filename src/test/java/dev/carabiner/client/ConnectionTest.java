@@ -4,19 +4,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.OperationFailure;
 import dev.carabiner.cluster.TestCluster;
+import dev.carabiner.internal.holder.lease.ClientOwner;
+import dev.carabiner.internal.holder.lease.HolderContext;
+import dev.carabiner.internal.holder.lease.LockLink;
 import dev.carabiner.internal.ports.ManualTime;
 import dev.carabiner.internal.protocol.LeavingEvent;
 import io.vertx.core.Context;
+import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
+import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs a connection on manual time. Only its sockets are real. */
 @ExtendWith(VertxExtension.class)
@@ -108,7 +117,48 @@ final class ConnectionTest {
         });
     }
 
-    private final class AwaitingUser implements Connection.User {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void refusedCredential_endsAClientAfterAMinute_unlessItHasAnOwner(boolean owned, Vertx vertx) {
+        FakeMember member = new FakeMember(vertx);
+        member.refuse(401);
+        ClientOptions options =
+                ClientOptions.of(member.url()).withCredential("wrong").connectingInBackground();
+        var rotation = new AddressRotation(List.of(Address.parse(URI.create(member.url()))), () -> 0L);
+        AtomicBoolean ended = new AtomicBoolean();
+        Connection.User user = new AwaitingUser() {
+            @Override
+            public Optional<ClientOwner> owner() {
+                return owned ? Optional.of(new ApprovingOwner()) : Optional.empty();
+            }
+
+            @Override
+            public void refused(OperationFailure refusal) {
+                ended.set(true);
+            }
+        };
+        onContext(() -> connection =
+                new Connection(vertx, time, time, options, new Credentials(options, Optional.empty()), rotation, user));
+
+        TestCluster.awaitUntil("the end, or five minutes of tries", () -> {
+            onContext(() -> time.passMillis(30_000));
+            return ended.get() || member.handshakes() > 10;
+        });
+
+        assertThat(ended.get()).isEqualTo(!owned);
+    }
+
+    private static final class ApprovingOwner implements ClientOwner {
+        @Override
+        public void takeLink(HolderContext context, LockLink link) {}
+
+        @Override
+        public Future<Void> approve(String cluster) {
+            return Future.succeededFuture();
+        }
+    }
+
+    private class AwaitingUser implements Connection.User {
         @Override
         public void up() {
             up.tryComplete();

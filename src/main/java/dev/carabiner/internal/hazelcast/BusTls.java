@@ -11,6 +11,8 @@ import dev.carabiner.internal.mesh.Mesh;
 import dev.carabiner.internal.mesh.MeshSettings;
 import dev.carabiner.internal.tls.CertificateWatch;
 import dev.carabiner.internal.tls.PeerCertificates;
+import dev.carabiner.internal.vertx.Contexts;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /**
  * TLS on the event bus and on the mesh between members. Both ends of each connection present a
@@ -104,6 +107,10 @@ final class BusTls {
             PemFile certificate = ours.files.certificate();
             throw new IllegalArgumentException(certificate.key() + ": " + certificate.path() + ", " + refusal);
         });
+        return sockets(ours, members);
+    }
+
+    private static MeshSettings.Sockets sockets(Own ours, PeerCertificates members) {
         MeshSettings.Sockets plain = MeshSettings.Sockets.inClearText();
         return new MeshSettings.Sockets(
                 secured(plain.server(), ours.identity).setClientAuth(ClientAuth.REQUIRED),
@@ -127,26 +134,32 @@ final class BusTls {
      *
      * @param name of this member
      */
-    void watch(Vertx vertx, Mesh mesh, String name) {
+    void watch(Mesh mesh, String name) {
+        watch(mesh.context(), fresh -> {
+            MeshSettings.Sockets sockets = sockets(fresh, name, mesh.address().host());
+            return mesh.updateTls(sockets).map(sockets);
+        });
+    }
+
+    /** The same for a process without a mesh. */
+    void watch(Vertx vertx) {
+        watch(Contexts.create(vertx), fresh -> Future.succeededFuture(sockets(fresh, fresh.others)));
+    }
+
+    /** @param prepare returns the sockets for the event bus; throws if the certificate is unusable */
+    private void watch(Context context, Function<Own, Future<MeshSettings.Sockets>> prepare) {
         own.ifPresent(ours -> {
+            Vertx vertx = context.owner();
             EventBusEnds bus = EventBusEnds.of(vertx.eventBus());
-            CertificateWatch certificates = new CertificateWatch(
-                    vertx, ours.files, ours.identity, fresh -> use(fresh, ours.files, mesh, bus, name));
-            mesh.context().runOnContext(here -> {
+            CertificateWatch certificates =
+                    new CertificateWatch(vertx, ours.files, ours.identity, fresh -> Future.succeededFuture()
+                            .compose(now -> prepare.apply(Own.of(ours.files, fresh)))
+                            .compose(bus::secure));
+            context.runOnContext(here -> {
                 certificates.tick();
                 vertx.setPeriodic(CERTIFICATE_CHECK_INTERVAL.toMillis(), later -> certificates.tick());
             });
         });
-    }
-
-    private Future<?> use(TlsIdentity fresh, TlsFiles files, Mesh mesh, EventBusEnds bus, String name) {
-        MeshSettings.Sockets sockets;
-        try {
-            sockets = sockets(Own.of(files, fresh), name, mesh.address().host());
-        } catch (IllegalArgumentException unusable) {
-            return Future.failedFuture(unusable);
-        }
-        return mesh.updateTls(sockets).compose(secured -> bus.secure(sockets));
     }
 
     @CanIgnoreReturnValue

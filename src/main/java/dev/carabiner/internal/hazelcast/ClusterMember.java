@@ -43,7 +43,17 @@ public final class ClusterMember {
             throw new IllegalArgumentException(
                     "vertx: clustered by " + Contexts.clusterManager(vertx) + " (expected: CarabinerClusterManager)");
         }
+        requireMember(manager.options());
         return of(manager);
+    }
+
+    /** @throws IllegalStateException if a process with these settings is no member of the lock service */
+    public static void requireMember(CarabinerOptions options) {
+        options.remote().ifPresent(remote -> {
+            throw new IllegalStateException("remote.members: " + String.join(",", remote.members())
+                    + " (expected: not set, because only a member has the ring, the registers and gateways; the"
+                    + " setting is for getLock and getCounter of CarabinerClusterManager)");
+        });
     }
 
     public CarabinerOptions options() {

@@ -3,9 +3,11 @@ package dev.carabiner.internal.hazelcast;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.TcpIpConfig;
 import dev.carabiner.config.CarabinerOptions;
+import dev.carabiner.internal.remote.RemoteSettings;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What a member joins with: its settings, put together from Carabiner's own and from what the
@@ -22,6 +24,7 @@ final class ClusterSetup {
     private final boolean meshDiscovers;
     private final String memberId;
     private final BusTls bus;
+    private final Optional<RemoteSettings> remote;
     private final SharedSettings settings;
     private final MemberMesh mesh;
 
@@ -63,12 +66,18 @@ final class ClusterSetup {
         this.meshDiscovers = meshDiscovers;
         this.memberId = memberId;
         this.bus = BusTls.read(options.cluster());
+        this.remote = options.remote().map(RemoteSettings::read);
         this.settings = SharedSettings.of(options, bus);
         this.mesh = new MemberMesh(options, settings, bus, memberId);
     }
 
     CarabinerOptions options() {
         return options;
+    }
+
+    /** Present if another cluster serves the locks and counters. */
+    Optional<RemoteSettings> remote() {
+        return remote;
     }
 
     BusTls bus() {
@@ -86,6 +95,11 @@ final class ClusterSetup {
     /** Whether the mesh finds the other members, and not Hazelcast as the application configured it. */
     boolean meshDiscovers() {
         return meshDiscovers;
+    }
+
+    /** With {@code remote.members}, there is a mesh only where it has to find the members. */
+    boolean hasMesh() {
+        return meshDiscovers || remote.isEmpty();
     }
 
     /** The name of the cluster, before Hazelcast has started. */
@@ -123,6 +137,17 @@ final class ClusterSetup {
     /** Logs what an operator should know of these settings. */
     void report() {
         file.ifPresent(found -> LOG.log(System.Logger.Level.INFO, "the cluster is configured by {0}", found.url()));
+        remote.ifPresent(other -> LOG.log(
+                System.Logger.Level.INFO,
+                "locks and counters are served by {0}",
+                other.client().addresses()));
+        if (remote.isEmpty()
+                && Stream.of("prefix", "credential", "cacert", "cert")
+                        .anyMatch(key -> options.isSet("remote." + key))) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "remote.members is not set, so the other remote settings have no effect");
+        }
         options.deprecations().forEach(warning -> LOG.log(System.Logger.Level.WARNING, warning));
         List<String> ignored = options.ignoredVariables();
         if (!ignored.isEmpty()) {
@@ -136,6 +161,17 @@ final class ClusterSetup {
         }
     }
 
+    /** An application that passes a configuration of its own may have read that file itself. */
+    void warnOfIgnored(String location) {
+        if (passed.isEmpty()) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "ignoring the Hazelcast configuration {0}, with its discovery and its maps, because the settings"
+                            + " were passed in code (expected: new CarabinerClusterManager() without arguments, or setConfig)",
+                    location);
+        }
+    }
+
     private void warnOfNetwork() {
         CarabinerOptions.Cluster cluster = options.cluster();
         if (!cluster.isLoopback()) {
@@ -144,7 +180,7 @@ final class ClusterSetup {
                     "cluster.host is {0}: {1}; restrict access to members with a private network, a"
                             + " firewall or WireGuard",
                     cluster.host(),
-                    bus.isOn()
+                    bus.isOn() || remote.isPresent()
                             ? "cluster.port has no encryption and no password; anyone who reaches it"
                                     + " can disrupt the event bus, but not the locks"
                             : "the cluster ports have no encryption and no password; anyone who"

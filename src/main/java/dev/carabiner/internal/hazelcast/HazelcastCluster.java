@@ -3,19 +3,20 @@ package dev.carabiner.internal.hazelcast;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
+import dev.carabiner.client.ClientHealth;
 import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.base.text.Environment;
 import dev.carabiner.internal.consensus.host.MemberRegisters;
 import dev.carabiner.internal.consensus.host.RegisterMap;
 import dev.carabiner.internal.consensus.host.SharedCounter;
 import dev.carabiner.internal.ports.StopReason;
+import dev.carabiner.internal.remote.RemoteSharedData;
 import dev.carabiner.internal.vertx.Contexts;
 import dev.carabiner.internal.vertx.LibraryVersions;
 import io.vertx.core.Completable;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.EventBusOptions;
 import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.core.shareddata.Counter;
@@ -67,6 +68,8 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
     private volatile @Nullable Vertx vertx;
     private volatile Optional<MemberLifecycle> lifecycle = Optional.empty();
     private volatile boolean busSecured;
+    /** Where the application has a configuration of Hazelcast that this manager does not read. */
+    private volatile Optional<String> ignoredFile = Optional.empty();
 
     /** Reads no settings yet: a service loader makes several managers, also for a Vert.x without a cluster. */
     protected HazelcastCluster() {
@@ -80,6 +83,7 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
         this.file = Optional::empty;
         this.borrowed = false;
         this.setup = ClusterSetup.of(options, Optional.empty(), memberId);
+        this.ignoredFile = HazelcastFile.location();
     }
 
     protected HazelcastCluster(Config config) {
@@ -141,24 +145,7 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
     /** Called by the event bus as soon as it listens. */
     @Override
     public void setNodeInfo(NodeInfo eventBus, Completable<Void> promise) {
-        LateAdmission admission = new LateAdmission(this, setup().settings());
-        NodeInfo described = setup().meshDiscovers()
-                ? eventBus
-                : admission.describe(MeshNodes.describe(eventBus, memberId, mesh().address()));
-        // Retry once. After a restart, other members may close the connection that carries this write
-        // (see MemberLifecycle.againAfter). If that also interrupts a migration, its partition refuses
-        // writes for a while.
-        tellNodeInfo(described)
-                .recover(failure ->
-                        MemberLifecycle.isTransient(failure) ? tellNodeInfo(described) : Future.failedFuture(failure))
-                .compose(published -> admission.check())
-                .onSuccess(admitted -> {
-                    if (!setup().meshDiscovers()) {
-                        MeshNodes.follow(mesh().get(), new NodeMetadata(this));
-                    }
-                })
-                .onComplete(promise);
-        mesh().watchCertificates(vertx());
+        lifecycle.orElseThrow().publish(eventBus).onComplete(promise);
     }
 
     Future<Void> tellNodeInfo(NodeInfo info) {
@@ -197,6 +184,7 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
     public void join(Completable<Void> promise) {
         try {
             setup().report();
+            ignoredFile.ifPresent(setup()::warnOfIgnored);
         } catch (RuntimeException unusable) {
             promise.fail(unusable);
             return;
@@ -298,19 +286,47 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
                     .onComplete(promise);
             return;
         }
-        AsyncMap<String, Buffer> map =
-                new RegisterMap(vertx(), registers(), options().locks().shards());
-        promise.succeed((AsyncMap<K, V>) map);
+        Future.succeededFuture()
+                .map(now -> (AsyncMap<K, V>)
+                        new RegisterMap(vertx(), registers(), options().locks().shards()))
+                .onComplete(promise);
     }
 
     @Override
     public void getCounter(String name, Completable<Counter> promise) {
-        promise.succeed(new SharedCounter(registers(), name));
+        promise.succeed(new SharedCounter(remote().isPresent() ? remote().get()::count : registers()::count, name));
     }
 
     @Override
     public void getLockWithTimeout(String name, long timeoutMillis, Completable<Lock> promise) {
         locks.acquire(vertx(), name, Duration.ofMillis(timeoutMillis)).onComplete(promise);
+    }
+
+    /** {@code CarabinerClusterManager} describes this. */
+    public Future<ClientHealth> checkHealth() {
+        if (left.future().isComplete()) {
+            return Future.succeededFuture(down("Vert.x has left the cluster"));
+        }
+        if (stopped().isComplete()) {
+            return Future.succeededFuture(down(stopped().result().reason()));
+        }
+        return remote().map(RemoteSharedData::checkHealth)
+                .or(() -> lifecycle.flatMap(MemberLifecycle::registers).map(HazelcastCluster::checkQuorum))
+                .orElseGet(() -> Future.succeededFuture(down("Vert.x has not joined the cluster")));
+    }
+
+    private static Future<ClientHealth> checkQuorum(MemberRegisters registers) {
+        return registers
+                .reachesQuorum()
+                .map(reached -> reached
+                        ? new ClientHealth(
+                                ClientHealth.Status.UP, registers.status().explanation())
+                        : down("no response from a quorum: "
+                                + registers.status().explanation()));
+    }
+
+    private static ClientHealth down(String reason) {
+        return new ClientHealth(ClientHealth.Status.DOWN, reason);
     }
 
     CarabinerOptions options() {
@@ -325,7 +341,12 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
         return lockEventConsumers;
     }
 
+    private Optional<RemoteSharedData> remote() {
+        return lifecycle.flatMap(MemberLifecycle::remote);
+    }
+
     MemberRegisters registers() {
+        ClusterMember.requireMember(options());
         return lifecycle
                 .flatMap(MemberLifecycle::registers)
                 .orElseThrow(() -> new IllegalStateException(

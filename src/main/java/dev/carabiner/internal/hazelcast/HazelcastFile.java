@@ -54,6 +54,13 @@ record HazelcastFile(URL url, Config config) {
         return () -> find(Optional.ofNullable(System.getProperty(PROPERTY)), usual, loader);
     }
 
+    /** Returns where the application has a configuration, without parsing it. */
+    static Optional<String> location() {
+        return Optional.ofNullable(System.getProperty(PROPERTY)).or(() -> resource(RESOURCE, contextLoader())
+                .or(() -> ownDefault(contextLoader()))
+                .map(URL::toString));
+    }
+
     /**
      * Finds the configuration of the application; empty if it has none.
      *
@@ -69,8 +76,12 @@ record HazelcastFile(URL url, Config config) {
             Optional<String> property, Optional<URL> usual, Optional<ClassLoader> loader) {
         return property.map(location -> named(location, loader))
                 .or(() -> usual)
-                .or(() -> resource(DEFAULT_RESOURCE, loader).filter(url -> !isOfVertx(url)))
+                .or(() -> ownDefault(loader))
                 .map(url -> new HazelcastFile(url, read(url)));
+    }
+
+    private static Optional<URL> ownDefault(Optional<ClassLoader> loader) {
+        return resource(DEFAULT_RESOURCE, loader).filter(url -> !isOfVertx(url));
     }
 
     private static Optional<ClassLoader> contextLoader() {

@@ -7,7 +7,9 @@ import dev.carabiner.internal.ports.StopReason;
 import dev.carabiner.internal.vertx.Contexts;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** Watches over Hazelcast from the admission of this member until it leaves. */
 final class JoinedCluster implements AutoCloseable {
@@ -21,7 +23,8 @@ final class JoinedCluster implements AutoCloseable {
     private final Promise<StopReason> stopped;
     private final Ending ending;
     private final UUID listener;
-    private final UUID limitListener;
+    private final List<UUID> memberListeners;
+    private volatile Runnable merged = () -> {};
     private volatile boolean leaving;
 
     /**
@@ -44,8 +47,15 @@ final class JoinedCluster implements AutoCloseable {
         this.stopped = stopped;
         this.ending = ending;
         this.listener = hazelcast.getLifecycleService().addLifecycleListener(this::lifecycleChanged);
-        this.limitListener = hazelcast.getCluster().addMembershipListener(new ExpelLimit(hazelcast.getConfig()));
+        this.memberListeners = Stream.of(new ExpelLimit(hazelcast.getConfig()), new MapSettings(hazelcast.getConfig()))
+                .map(hazelcast.getCluster()::addMembershipListener)
+                .toList();
         Contexts.create(vertx).runOnContext(now -> vertx.setPeriodic(CHECK_INTERVAL_MILLIS, this::checkForSilentEnd));
+    }
+
+    /** Sets what runs when this member has joined the other side of a split, and may stay. */
+    void onMerged(Runnable action) {
+        merged = action;
     }
 
     /**
@@ -68,7 +78,7 @@ final class JoinedCluster implements AutoCloseable {
         if (event.getState() == LifecycleState.MERGED) {
             // After a split this member has joined the larger side as a newcomer, so the checks of
             // the start apply again.
-            admission.refusal().ifPresent(this::stop);
+            admission.refusal().ifPresentOrElse(this::stop, merged);
         } else if (event.getState() == LifecycleState.SHUTDOWN && !leaving) {
             stopped.tryComplete(StopReason.needsNewIncarnation("Hazelcast has stopped; its log says why"));
             ending.listener().run();
@@ -95,7 +105,7 @@ final class JoinedCluster implements AutoCloseable {
         leaving = true;
         if (!ending.endsHazelcast() && hazelcast.getLifecycleService().isRunning()) {
             hazelcast.getLifecycleService().removeLifecycleListener(listener);
-            hazelcast.getCluster().removeMembershipListener(limitListener);
+            memberListeners.forEach(hazelcast.getCluster()::removeMembershipListener);
         }
     }
 }

@@ -33,6 +33,7 @@ final class MemberAdmission {
         config.getMemberAttributeConfig().setAttribute(ID_ATTRIBUTE, memberId);
         settings.writeTo(config);
         ExpelLimit.publish(config);
+        MapSettings.publish(config);
     }
 
     /** Returns why this member must leave; empty if it may stay. */

@@ -9,9 +9,12 @@ import dev.carabiner.internal.consensus.host.DataDirectory;
 import dev.carabiner.internal.consensus.host.MemberRegisters;
 import dev.carabiner.internal.mesh.Endpoint;
 import dev.carabiner.internal.ports.StopReason;
+import dev.carabiner.internal.remote.RemoteSettings;
+import dev.carabiner.internal.remote.RemoteSharedData;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.spi.cluster.NodeInfo;
 import java.net.BindException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -19,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * Takes a member into its cluster and out again: opens and closes the mesh, the registers and
  * Hazelcast in order. Whichever of the mesh and Hazelcast finds the other members starts first.
+ * With {@code remote.members}, a client takes the place of the registers.
  */
 final class MemberLifecycle {
     private static final System.Logger LOG = System.getLogger(HazelcastCluster.class.getName());
@@ -42,6 +46,7 @@ final class MemberLifecycle {
     // Written by the steps of the join, and read from any thread.
     private volatile Optional<JoinedCluster> joinedCluster = Optional.empty();
     private volatile Optional<MemberRegisters> registers = Optional.empty();
+    private volatile Optional<RemoteSharedData> remote = Optional.empty();
     private volatile Optional<RegistrationRepair> registrationRepair = Optional.empty();
 
     /** Whether this member has a data directory with which it has not been in a cluster yet. */
@@ -69,11 +74,38 @@ final class MemberLifecycle {
                         .compose(open -> mesh.found(vertx))
                         .compose(found -> newDirectory ? mesh.refuseOutdated(vertx) : Future.succeededFuture())
                         .compose(found -> joinHazelcast())
-                : joinHazelcast().compose(here -> openMeshBesideHazelcast());
+                : joinHazelcast()
+                        .compose(here -> setup.hasMesh() ? openMeshBesideHazelcast() : Future.succeededFuture());
         return joined.onSuccess(here -> tellHazelcastAddress())
                 .compose(published -> admit())
                 .recover(failure ->
                         closeMesh().transform(closed -> terminate()).transform(ended -> Future.failedFuture(failure)));
+    }
+
+    /** Takes the last steps of the start, for which Vert.x must have described its event bus. */
+    Future<Void> publish(NodeInfo eventBus) {
+        LateAdmission admission = new LateAdmission(manager, setup.settings());
+        boolean followsHazelcast = setup.hasMesh() && !setup.meshDiscovers();
+        NodeInfo described = admission.describe(
+                followsHazelcast ? MeshNodes.describe(eventBus, manager.memberId(), mesh.address()) : eventBus);
+        mesh.watchCertificates(vertx);
+        // Retry once. After a restart, other members may close the connection that carries this write
+        // (see againAfter). If that also interrupts a migration, its partition refuses writes for a while.
+        return manager.tellNodeInfo(described)
+                .recover(failure ->
+                        isTransient(failure) ? manager.tellNodeInfo(described) : Future.failedFuture(failure))
+                .compose(published -> admission.check())
+                .onSuccess(admitted -> {
+                    if (followsHazelcast) {
+                        MeshNodes.follow(mesh.get(), new NodeMetadata(manager));
+                    }
+                })
+                .compose(admitted -> setup.remote().map(this::openRemote).orElseGet(Future::succeededFuture));
+    }
+
+    /** Returns what serves locks and counters with {@code remote.members}, once the start is complete. */
+    Optional<RemoteSharedData> remote() {
+        return remote;
     }
 
     boolean hasJoined() {
@@ -96,13 +128,13 @@ final class MemberLifecycle {
                 .leave()
                 .transform(over -> mesh.finishStopping())
                 .transform(unneeded -> giveUpVote())
-                .andThen(released -> quiet.announce(mesh.get()))
+                .andThen(released -> mesh.ifOpen(quiet::announce))
                 .transform(announced -> closeMesh())
                 .transform(closed -> manager.leaveHazelcast())
                 .andThen(out -> quiet.close());
     }
 
-    static boolean isTransient(Throwable failure) {
+    private static boolean isTransient(Throwable failure) {
         return failure instanceof OperationTimeoutException || failure instanceof RetryableHazelcastException;
     }
 
@@ -120,12 +152,25 @@ final class MemberLifecycle {
         });
         joinedCluster = Optional.of(new JoinedCluster(hazelcast, vertx, admission, stopped, ending));
         registrationRepair = Optional.of(entries.keep(vertx, hazelcast, manager.getNodeId(), manager::getNodeInfo));
-        quiet.follow(mesh.get(), hazelcastAddress());
-        routes.follow(mesh.get(), hazelcast.getCluster(), manager);
-        if (setup.bus().isOn()) {
-            UnknownParticipants.watch(hazelcast.getCluster(), mesh.get(), registers.orElseThrow()::mayRemoveOthers);
-        }
+        mesh.ifOpen(open -> quiet.follow(open, hazelcastAddress()));
+        registers.ifPresent(own -> {
+            routes.follow(mesh.get(), hazelcast.getCluster(), manager);
+            if (setup.bus().isOn()) {
+                UnknownParticipants.watch(hazelcast.getCluster(), mesh.get(), own::mayRemoveOthers);
+            }
+        });
         return Future.succeededFuture();
+    }
+
+    private Future<Void> openRemote(RemoteSettings settings) {
+        return RemoteSharedData.open(vertx, settings, new PublishedChoices(new NodeMetadata(manager)))
+                .onSuccess(opened -> {
+                    manager.locks().handIn(opened.newLockProvider());
+                    remote = Optional.of(opened);
+                    joinedCluster.orElseThrow().onMerged(opened::onMerged);
+                    stopped.future().onSuccess(stop -> opened.stop(stop.reason()));
+                })
+                .mapEmpty();
     }
 
     private Future<Void> closeMesh() {
@@ -174,7 +219,9 @@ final class MemberLifecycle {
 
     private Future<Void> openMesh() {
         CarabinerOptions.Cluster cluster = setup.options().cluster();
-        return openRegisters(setup.clusterName(), cluster.host(), cluster.host(), cluster.isLoopback());
+        return setup.remote().isPresent()
+                ? mesh.open(vertx, setup.clusterName(), cluster.host(), cluster.host(), Optional.empty())
+                : openRegisters(setup.clusterName(), cluster.host(), cluster.host(), cluster.isLoopback());
     }
 
     private Future<Void> openMeshBesideHazelcast() {

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
@@ -186,13 +187,12 @@ final class MemberMesh {
 
     /** Uses new certificates when their files change. Call this once the event bus listens. */
     void watchCertificates(Vertx vertx) {
-        tls.watch(vertx, get(), name());
+        open.ifPresentOrElse(mesh -> tls.watch(mesh, name()), () -> tls.watch(vertx));
     }
 
     /** Changes a notice that all other members can read. May be called from any thread. */
     void notice(String notice, String text) {
-        Mesh mesh = get();
-        mesh.context().runOnContext(now -> mesh.setNotice(notice, text));
+        open.ifPresent(mesh -> mesh.context().runOnContext(now -> mesh.setNotice(notice, text)));
     }
 
     /** Tells the other members that this one shuts down. May be called from any thread. */
@@ -202,9 +202,14 @@ final class MemberMesh {
 
     /** See {@link JointStop#finish}. Without a strict quorum, the last member serves alone. */
     Future<Void> finishStopping() {
-        return open.filter(mesh -> options.cluster().isStrict())
+        return open.filter(
+                        mesh -> options.cluster().isStrict() && options.remote().isEmpty())
                 .map(JointStop::finish)
                 .orElseGet(Future::succeededFuture);
+    }
+
+    void ifOpen(Consumer<Mesh> action) {
+        open.ifPresent(action);
     }
 
     Mesh get() {

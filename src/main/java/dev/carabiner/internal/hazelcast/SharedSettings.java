@@ -18,6 +18,12 @@ import org.jspecify.annotations.Nullable;
 final class SharedSettings {
     private static final String PREFIX = "carabiner.";
 
+    /**
+     * With {@code remote.members}, this and the prefix stand for {@code cluster.raft}. Members of 0.4.0
+     * would ignore a further key, and must refuse to join too.
+     */
+    private static final String REMOTE = "remote:";
+
     /** The values by key, sorted, so that a refusal names the same key each time. */
     private final Map<String, String> values;
 
@@ -27,7 +33,8 @@ final class SharedSettings {
 
     static SharedSettings of(CarabinerOptions options, BusTls bus) {
         return new SharedSettings(new TreeMap<>(Map.of(
-                "cluster.raft", raft(options.cluster()),
+                "cluster.raft",
+                        options.remote().map(remote -> REMOTE + remote.prefix()).orElse(raft(options.cluster())),
                 "cluster.tls", bus.label(),
                 "locks.shards", Integer.toString(options.locks().shards()),
                 "ring.hash", options.ring().hash(),
@@ -80,8 +87,12 @@ final class SharedSettings {
         return Optional.empty();
     }
 
-    /** Nobody has to set {@code cluster.raft} for these two values to meet. */
+    /** Nobody has to set {@code cluster.raft} for these values to meet. */
     private static String causeOf(Map.Entry<String, String> own, @Nullable String theirs) {
+        if (own.getValue().startsWith(REMOTE) || String.valueOf(theirs).startsWith(REMOTE)) {
+            return ". remote:PREFIX means that remote.members is set, with this remote.prefix. Stop all processes of the"
+                    + " application to change either, and give it another cluster.name than the nodes have";
+        }
         return own.getKey().equals("cluster.raft")
                         && theirs != null
                         && Set.of(own.getValue(), theirs).equals(Set.of("3", "auto"))

@@ -2,7 +2,8 @@
  * Connects Vert.x with Hazelcast, which clusters the nodes and carries the event bus of the
  * application. No other package uses Hazelcast.
  *
- * <p>May use {@code config}, {@code base.log}, {@code base.text}, {@code ports},
+ * <p>May use {@code config}, {@code base.log}, {@code base.text}, {@code ports}, {@code client},
+ * {@code remote},
  * {@code consensus.host}, {@code vertx}, {@code mesh}, {@code tls}, Vert.x and Hazelcast.
  *
  * <p>Entry classes: {@link HazelcastCluster}, which applications use as
@@ -13,7 +14,8 @@
  * <p>Invariants:
  *
  * <ul>
- *   <li>No lock depends on Hazelcast. It tells nothing about who is alive, and keeps no register.
+ *   <li>Hazelcast keeps no register, and a working quorum does not depend on it. Its list of members
+ *       can only keep a member from beginning a group ({@link MeshNodes}).
  *   <li>A member whose cluster-wide settings differ touches no register.
  *   <li>The ports of members serve only the protocol between members. The port of Hazelcast has no
  *       protection of its own. The port of the event bus has TLS if the settings ask for it

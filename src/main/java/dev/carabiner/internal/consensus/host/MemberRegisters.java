@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  * thread may call its methods, and their futures complete on the context of the caller.
  */
 public final class MemberRegisters implements LiveMembers, CounterTable {
+    private static final long QUORUM_TIMEOUT_SECONDS = 2;
+
     private final Vertx vertx;
     private final Mesh mesh;
     private final Optional<DataDirectory> directory;
@@ -144,6 +147,14 @@ public final class MemberRegisters implements LiveMembers, CounterTable {
     /** Completes after the first successful read of a register. */
     public Future<Void> ready() {
         return host.ready();
+    }
+
+    /** Finds out whether a quorum responds now, by reading a register. Completes within 2 s, and never fails. */
+    public Future<Boolean> reachesQuorum() {
+        return call(() -> status().isLost() || status().group().isEmpty()
+                        ? Future.succeededFuture(false)
+                        : host.read(VertxRegisters.RING).map(true).timeout(QUORUM_TIMEOUT_SECONDS, TimeUnit.SECONDS))
+                .otherwise(false);
     }
 
     /** Returns the status of the consensus as of the last tick. */

@@ -9,11 +9,17 @@ import java.util.OptionalLong;
  * may have been applied, but no change is ever applied twice.
  */
 public final class SharedCounter implements Counter {
-    private final MemberRegisters registers;
+    private final Counts counts;
     private final String name;
 
-    public SharedCounter(MemberRegisters registers, String name) {
-        this.registers = registers;
+    /** Changes a counter, as {@link MemberRegisters#count} does. */
+    @FunctionalInterface
+    public interface Counts {
+        Future<Long> count(String counter, OptionalLong expected, long value);
+    }
+
+    public SharedCounter(Counts counts, String name) {
+        this.counts = counts;
         this.name = name;
     }
 
@@ -39,7 +45,7 @@ public final class SharedCounter implements Counter {
 
     @Override
     public Future<Long> addAndGet(long value) {
-        return registers.count(name, OptionalLong.empty(), value);
+        return counts.count(name, OptionalLong.empty(), value);
     }
 
     @Override
@@ -49,6 +55,6 @@ public final class SharedCounter implements Counter {
 
     @Override
     public Future<Boolean> compareAndSet(long expected, long value) {
-        return registers.count(name, OptionalLong.of(expected), value).map(written -> written == 1);
+        return counts.count(name, OptionalLong.of(expected), value).map(written -> written == 1);
     }
 }

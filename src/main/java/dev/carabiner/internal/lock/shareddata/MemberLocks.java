@@ -4,7 +4,7 @@ import dev.carabiner.internal.values.LockName;
 import io.vertx.core.Future;
 import io.vertx.core.shareddata.Lock;
 
-/** Acquires locks for {@code getLock}, at a member that has joined. */
+/** Acquires locks for {@code getLock}, at a member that has joined or through a client. */
 public interface MemberLocks {
     /**
      * Acquires a lock. May be called from any context; callers on one context are served in the

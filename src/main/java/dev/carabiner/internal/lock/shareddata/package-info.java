@@ -8,7 +8,7 @@
  * {@link SharedDataLocks} acquires their locks, and a {@link SharedDataLock} renews each lock until
  * it is released.
  *
- * <p>The link, and the loops that renew and release a lock, come from {@code holder.lease}. Unlike
+ * <p>The link, and the loops that acquire, renew and release, come from {@code holder.lease}. Unlike
  * a {@link dev.carabiner.Lease}, a lock does not end by its holder's clock: the application could
  * not be notified, and a later renewal may still succeed. As in Vert.x, a lock outlasts its
  * verticle. A wait does not.

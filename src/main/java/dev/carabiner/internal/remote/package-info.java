@@ -1,0 +1,18 @@
+/**
+ * Serves {@code getLock} and {@code getCounter} through a client, from the cluster that
+ * {@code remote.members} names.
+ *
+ * <p>May use {@code client}, {@code config}, {@code lock.shareddata}, {@code holder},
+ * {@code holder.lease}, {@code protocol}, {@code ports}, {@code values}, {@code vertx} and Vert.x.
+ *
+ * <p>Entry class: {@link RemoteSharedData}.
+ *
+ * <p>Invariant: the processes of one Hazelcast cluster take their locks and counters from one
+ * cluster, whatever addresses they have ({@link ClusterChoice}).
+ */
+@NullMarked
+@CheckReturnValue
+package dev.carabiner.internal.remote;
+
+import com.google.errorprone.annotations.CheckReturnValue;
+import org.jspecify.annotations.NullMarked;
