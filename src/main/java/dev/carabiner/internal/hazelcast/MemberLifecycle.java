@@ -73,7 +73,8 @@ final class MemberLifecycle {
                 ? openMesh()
                         .compose(open -> mesh.found(vertx))
                         .compose(found -> newDirectory ? mesh.refuseOutdated(vertx) : Future.succeededFuture())
-                        .compose(found -> joinHazelcast())
+                        .compose(found -> DepartedMembers.awaitRemoval(vertx, mesh.get()))
+                        .compose(removed -> joinHazelcast())
                 : joinHazelcast()
                         .compose(here -> setup.hasMesh() ? openMeshBesideHazelcast() : Future.succeededFuture());
         return joined.onSuccess(here -> tellHazelcastAddress())
@@ -152,7 +153,10 @@ final class MemberLifecycle {
         });
         joinedCluster = Optional.of(new JoinedCluster(hazelcast, vertx, admission, stopped, ending));
         registrationRepair = Optional.of(entries.keep(vertx, hazelcast, manager.getNodeId(), manager::getNodeInfo));
-        mesh.ifOpen(open -> quiet.follow(open, hazelcastAddress()));
+        mesh.ifOpen(open -> {
+            quiet.follow(open, hazelcastAddress());
+            DepartedMembers.announce(open, hazelcast.getCluster());
+        });
         registers.ifPresent(own -> {
             routes.follow(mesh.get(), hazelcast.getCluster(), manager);
             if (setup.bus().isOn()) {
