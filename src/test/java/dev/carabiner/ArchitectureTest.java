@@ -180,18 +180,19 @@ final class ArchitectureTest {
 
     @ArchTest
     static final ArchRule PACKAGES_HAVE_NO_CYCLES =
-            slices().assignedFrom(packagesAndTheTwoHalvesOfTheRoot()).should().beFreeOfCycles();
+            slices().assignedFrom(packagesAndEntries()).should().beFreeOfCycles();
 
     /**
-     * Treats the root package as two parts: interfaces and values, which all packages may use, and
-     * the entry classes, which use all packages.
+     * Divides the root package: its interfaces and values, which all packages may use, and each entry
+     * class. The client uses {@code EntityType}, and is used by what {@code Carabiner} starts.
      */
-    private static SliceAssignment packagesAndTheTwoHalvesOfTheRoot() {
+    private static SliceAssignment packagesAndEntries() {
         return new SliceAssignment() {
             @Override
             public SliceIdentifier getIdentifierOf(JavaClass type) {
                 String home = type.getPackageName();
-                return SliceIdentifier.of(home.equals(ROOT) && isEntry(type) ? "the entries of " + ROOT : home);
+                return SliceIdentifier.of(
+                        home.equals(ROOT) && isEntry(type) ? type.getName().replaceFirst("\\$.*", "") : home);
             }
 
             @Override

@@ -97,7 +97,7 @@ enum OptionKey {
             "60s",
             "5s to 1h, whole seconds",
             "silence after which Hazelcast expels a member; 5s in `carabiner node`. The shortest value in a cluster can win,"
-                    + " so give nodes that of your applications. Locks do not depend on it",
+                    + " so give nodes that of your applications. Locks with a quorum do not depend on it",
             "less: a pause can undo writes to shared maps, and run HA verticles twice; more: maps and new members"
                     + " wait longer for a frozen member"),
     CLUSTER_TLS_CERTIFICATE(

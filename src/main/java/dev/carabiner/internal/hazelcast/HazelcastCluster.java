@@ -10,7 +10,7 @@ import dev.carabiner.internal.consensus.host.MemberRegisters;
 import dev.carabiner.internal.consensus.host.RegisterMap;
 import dev.carabiner.internal.consensus.host.SharedCounter;
 import dev.carabiner.internal.ports.StopReason;
-import dev.carabiner.internal.remote.RemoteSharedData;
+import dev.carabiner.internal.remote.RemoteCluster;
 import dev.carabiner.internal.vertx.Contexts;
 import dev.carabiner.internal.vertx.LibraryVersions;
 import io.vertx.core.Completable;
@@ -310,7 +310,7 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
         if (stopped().isComplete()) {
             return Future.succeededFuture(down(stopped().result().reason()));
         }
-        return remote().map(RemoteSharedData::checkHealth)
+        return remote().map(RemoteCluster::checkHealth)
                 .or(() -> lifecycle.flatMap(MemberLifecycle::registers).map(HazelcastCluster::checkQuorum))
                 .orElseGet(() -> Future.succeededFuture(down("Vert.x has not joined the cluster")));
     }
@@ -341,7 +341,7 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
         return lockEventConsumers;
     }
 
-    private Optional<RemoteSharedData> remote() {
+    private Optional<RemoteCluster> remote() {
         return lifecycle.flatMap(MemberLifecycle::remote);
     }
 

@@ -9,8 +9,8 @@ import dev.carabiner.internal.consensus.host.DataDirectory;
 import dev.carabiner.internal.consensus.host.MemberRegisters;
 import dev.carabiner.internal.mesh.Endpoint;
 import dev.carabiner.internal.ports.StopReason;
+import dev.carabiner.internal.remote.RemoteCluster;
 import dev.carabiner.internal.remote.RemoteSettings;
-import dev.carabiner.internal.remote.RemoteSharedData;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -46,7 +46,7 @@ final class MemberLifecycle {
     // Written by the steps of the join, and read from any thread.
     private volatile Optional<JoinedCluster> joinedCluster = Optional.empty();
     private volatile Optional<MemberRegisters> registers = Optional.empty();
-    private volatile Optional<RemoteSharedData> remote = Optional.empty();
+    private volatile Optional<RemoteCluster> remote = Optional.empty();
     private volatile Optional<RegistrationRepair> registrationRepair = Optional.empty();
 
     /** Whether this member has a data directory with which it has not been in a cluster yet. */
@@ -105,7 +105,7 @@ final class MemberLifecycle {
     }
 
     /** Returns what serves locks and counters with {@code remote.members}, once the start is complete. */
-    Optional<RemoteSharedData> remote() {
+    Optional<RemoteCluster> remote() {
         return remote;
     }
 
@@ -167,7 +167,7 @@ final class MemberLifecycle {
     }
 
     private Future<Void> openRemote(RemoteSettings settings) {
-        return RemoteSharedData.open(vertx, settings, new PublishedChoices(new NodeMetadata(manager)))
+        return RemoteCluster.open(vertx, settings, new PublishedChoices(new NodeMetadata(manager)))
                 .onSuccess(opened -> {
                     manager.locks().handIn(opened.newLockProvider());
                     remote = Optional.of(opened);

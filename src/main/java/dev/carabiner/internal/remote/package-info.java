@@ -5,7 +5,7 @@
  * <p>May use {@code client}, {@code config}, {@code lock.shareddata}, {@code holder},
  * {@code holder.lease}, {@code protocol}, {@code ports}, {@code values}, {@code vertx} and Vert.x.
  *
- * <p>Entry class: {@link RemoteSharedData}.
+ * <p>Entry class: {@link RemoteCluster}.
  *
  * <p>Invariant: the processes of one Hazelcast cluster take their locks and counters from one
  * cluster, whatever addresses they have ({@link ClusterChoice}).

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /** The locks and counters of one Vert.x, which another cluster serves. May be used from any thread. */
-public final class RemoteSharedData {
+public final class RemoteCluster {
     private final Context context;
     private final RemoteSettings settings;
     private final CarabinerClient client;
@@ -53,16 +53,16 @@ public final class RemoteSharedData {
     }
 
     /** Begins to connect, and does not wait for a member. */
-    public static Future<RemoteSharedData> open(Vertx vertx, RemoteSettings settings, ClusterChoice.Board board) {
+    public static Future<RemoteCluster> open(Vertx vertx, RemoteSettings settings, ClusterChoice.Board board) {
         // As in a member, no verticle can delay the renewals, and they go on while Vert.x closes.
         Context context = Contexts.createApart(vertx);
         Owner owner = new Owner(new ClusterChoice(board, new ContextTimers(context)));
         context.put(ClientOwner.class, owner);
         return CallerPromise.call(vertx, context, () -> CarabinerClient.connect(vertx, settings.client())
-                .map(client -> new RemoteSharedData(context, settings, client, owner)));
+                .map(client -> new RemoteCluster(context, settings, client, owner)));
     }
 
-    private RemoteSharedData(Context context, RemoteSettings settings, CarabinerClient client, Owner owner) {
+    private RemoteCluster(Context context, RemoteSettings settings, CarabinerClient client, Owner owner) {
         this.context = context;
         this.settings = settings;
         this.client = client;
