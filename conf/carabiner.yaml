@@ -71,7 +71,8 @@ cluster:
   # back after each restart of that voter.
   priority: 0
 
-  # The silence after which Hazelcast expels a member: 5s to 1h, in whole seconds. Locks do not depend on it. Default: 5s
+  # The silence after which Hazelcast expels a member: 5s to 1h, in whole seconds. Locks with a quorum do not
+  # depend on it. Default: 5s
   # in `carabiner node`, and 60s in an application. The shortest value in a cluster can win, so set 60s if applications
   # are members too. Cost of less: a pause can undo writes to their shared maps, and run their HA verticles twice. Cost
   # of more: maps and new members wait longer for a frozen member.
@@ -109,6 +110,24 @@ data:
   # missing; a relative path starts at the working directory. Never copy it or restore it from a backup. Default: none,
   # so a restart of all members loses every lease and counter. Cost: each change waits for a disk sync on a quorum.
   # dir: /var/lib/carabiner
+
+# Only for applications with CarabinerClusterManager. A node refuses remote.members.
+remote:
+  # The gateways of a cluster of its own that serves getLock and getCounter. The application then has no vote and no
+  # disk. Set it on all of its processes, or on none. Default: none. Cost: one more network hop.
+  # members: https://node-1:8080,https://node-2:8080,https://node-3:8080
+
+  # Is put before each name of a lock or counter. The same on all processes of the application. Default: none.
+  # prefix: shop/
+
+  # The access token. Prefer the variable CARABINER_REMOTE_CREDENTIAL. Default: none.
+  # credential: TOKEN
+
+  # The CAs to trust in place of those of the JVM, and the client certificate with its key. Each is PEM, or the path or
+  # classpath: location of a PEM file. Default: none.
+  # cacert: /etc/shop/ca.pem
+  # cert: /etc/shop/client.pem
+  # key: /etc/shop/client.key
 
 http:
   # Address of the HTTP and WebSocket gateway. Default: 127.0.0.1. While auth.mode is none, only loopback is allowed,
