@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * unless this JVM is killed.
  */
 final class LiveCluster implements AutoCloseable {
-    private static final int MESH_PORT = 5901;
+    static final int MESH_PORT = 5901;
     private static final int CLUSTER_PORT = 5801;
     private static final int HTTP_PORT = 8080;
     private static final int MOST_ERRORS = 10;
@@ -38,9 +38,13 @@ final class LiveCluster implements AutoCloseable {
 
     /** Prepares the members without starting them. */
     static LiveCluster of(LiveSettings settings, Path jar) {
+        return of(settings, jar, network(settings));
+    }
+
+    /** The same on a given network, which the cluster closes with itself. */
+    static LiveCluster of(LiveSettings settings, Path jar, Network network) {
         Orphans orphans = new Orphans(settings.directory());
         orphans.sweep();
-        Network network = network(settings);
         List<MemberAddress> addresses = network.canCut() ? apart(network, settings) : together(settings);
         String join =
                 String.join(",", addresses.stream().map(MemberAddress::mesh).toList());

@@ -1,5 +1,6 @@
 package dev.carabiner.live;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashSet;
@@ -19,16 +20,19 @@ final class Namespaces implements Network {
     /** The bridge, and our ends of the links. */
     private static final Pattern LINK = Pattern.compile("cb(\\d+)(?:m\\d+)?");
 
+    private static final String ADD_RULE = "add table ip firewall;"
+            + " add chain ip firewall arrivals { type filter hook input priority 0; };"
+            + " add rule ip firewall arrivals iifname eth0 ";
+
     private final long pid = ProcessHandle.current().pid();
     private final String bridge = "cb" + pid;
     private final String subnet;
-    private final int members;
     private final Deque<Runnable> undo = new ArrayDeque<>();
+    private int members;
     private boolean closed;
 
-    private Namespaces(String subnet, int members) {
+    private Namespaces(String subnet) {
         this.subnet = subnet;
-        this.members = members;
     }
 
     /**
@@ -38,9 +42,9 @@ final class Namespaces implements Network {
      */
     static Namespaces make(int members) {
         sweep();
-        Namespaces made = new Namespaces(freeSubnet(), members);
+        Namespaces made = new Namespaces(freeSubnet());
         try {
-            made.build();
+            made.build(members);
         } catch (RuntimeException notAllowed) {
             made.close();
             throw notAllowed;
@@ -48,19 +52,30 @@ final class Namespaces implements Network {
         return made;
     }
 
-    private void build() {
+    private void build(int count) {
         Command.run("ip", "link", "add", bridge, "type", "bridge");
         Command.run("ip", "address", "add", subnet + "254/24", "dev", bridge);
         Command.run("ip", "link", "set", bridge, "up");
-        for (int member = 0; member < members; member++) {
-            String end = bridge + "m" + member;
-            Command.run("ip", "netns", "add", name(member));
-            Command.run("ip", "link", "add", end, "type", "veth", "peer", "name", "eth0", "netns", name(member));
-            Command.run("ip", "link", "set", end, "master", bridge, "up");
-            Command.run("ip", "-n", name(member), "address", "add", host(member) + "/24", "dev", "eth0");
-            Command.run("ip", "-n", name(member), "link", "set", "lo", "up");
-            Command.run("ip", "-n", name(member), "link", "set", "eth0", "up");
+        while (members < count) {
+            add();
         }
+    }
+
+    /** Makes one more namespace, with an address that none had before, and returns its number. */
+    @CanIgnoreReturnValue
+    synchronized int add() {
+        if (closed) {
+            throw new IllegalStateException("namespaces: closed");
+        }
+        int member = members++;
+        String end = bridge + "m" + member;
+        Command.run("ip", "netns", "add", name(member));
+        Command.run("ip", "link", "add", end, "type", "veth", "peer", "name", "eth0", "netns", name(member));
+        Command.run("ip", "link", "set", end, "master", bridge, "up");
+        Command.run("ip", "-n", name(member), "address", "add", host(member) + "/24", "dev", "eth0");
+        Command.run("ip", "-n", name(member), "link", "set", "lo", "up");
+        Command.run("ip", "-n", name(member), "link", "set", "eth0", "up");
+        return member;
     }
 
     private static String freeSubnet() {
@@ -101,20 +116,24 @@ final class Namespaces implements Network {
 
     @Override
     public boolean canLose() {
-        return Command.attempt("ip", "netns", "exec", name(0), "nft", "--check", lossRule(1, 1))
+        return Command.attempt("ip", "netns", "exec", name(0), "nft", "--check", ADD_RULE + lossRule(1, 1))
                 .succeeded();
     }
 
     @Override
     public void lose(int from, int to, int percent) {
-        Command.run("ip", "netns", "exec", name(to), "nft", lossRule(from, percent));
-        undo.push(() -> Command.run("ip", "netns", "exec", name(to), "nft", "flush table ip loss"));
+        filter(to, lossRule(from, percent));
     }
 
     /** The receiver drops the packets, because the sender's TCP would learn of a drop at once. */
     private String lossRule(int from, int percent) {
-        return "add table ip loss; add chain ip loss arrivals { type filter hook input priority 0; };"
-                + " add rule ip loss arrivals ip saddr " + host(from) + " numgen random mod 100 < " + percent + " drop";
+        return "ip saddr " + host(from) + " numgen random mod 100 < " + percent + " drop";
+    }
+
+    /** Applies a rule of {@code nft} to the packets that arrive at a member, until {@link #heal}. */
+    void filter(int member, String rule) {
+        Command.run("ip", "netns", "exec", name(member), "nft", ADD_RULE + rule);
+        undo.push(() -> Command.run("ip", "netns", "exec", name(member), "nft", "flush table ip firewall"));
     }
 
     @Override
