@@ -4,11 +4,13 @@
  * time (one host has one monotonic clock) records what the clients see. Start at
  * {@link dev.carabiner.live.LiveRun}; {@code LiveCampaign} is the long run of the Maven profile
  * {@code live}, {@code LiveIT} the short one of {@code -Pslow}. {@code SlowMemberCampaign} measures
- * what a member that is only slow costs the users of the Java client.
+ * what a member that is only slow costs the users of the Java client. {@code DeploymentCampaign}
+ * runs Vert.x applications as pods that come and go.
  *
  * <p>May use {@code sim.locks}, whose checks judge what clients saw, and of the product only its
- * jar, its Java client and the records that name leases. The tests never look inside the members:
- * they read the Raft leaders from the members' logs and ask the gateways for the owner of a shard.
+ * jar, its Java client, its cluster manager and the records that name leases. The tests never look
+ * inside the members: they read the Raft leaders from the members' logs and ask the gateways for
+ * the owner of a shard.
  *
  * <p>Invariants:
  *
