@@ -70,7 +70,7 @@ final class BenchCommand implements Callable<Integer> {
             paramLabel = "NAME",
             split = ",",
             description = "Loads to run. Part of --locks: cold, crowd, alone, separate, hot, idle, gateways,"
-                    + " renewals, waits, names, table. Added by --full: client, spread, background, tls, peers,"
+                    + " renewals, waits, names, table. Added by --full: client, remote, spread, background, tls, peers,"
                     + " disk, production, growth, entities.")
     private List<String> named = new ArrayList<>();
 

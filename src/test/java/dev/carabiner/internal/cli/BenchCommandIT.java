@@ -27,6 +27,7 @@ class BenchCommandIT {
                 Map.of(),
                 "bench",
                 loads,
+                "--load=remote",
                 "--data-dir=" + disk,
                 "--ring",
                 "--registers",
@@ -47,6 +48,7 @@ class BenchCommandIT {
                     .contains("|  | `locks()` with data directories | `locks()` | etcd on the same disk |")
                     .contains("|  | `locks()` with data directories | `locks()` | etcd on the same disk | one sync |")
                     .anyMatch(line -> line.startsWith("|  | production settings | Java client | Redisson with TLS"))
+                    .contains("|  | remote `getLock` | plain `SharedData` |")
                     .contains("|  | `locks()` | baseline |", "|  | WebSocket | baseline |")
                     .anyMatch(line -> line.startsWith("| waits overtaken by a later one | 0 |"))
                     .anyMatch(line -> line.startsWith("| most holders at once | 1 |"));

@@ -101,6 +101,7 @@ public final class Bench implements AutoCloseable {
             case SEPARATE -> new LockBench(stage).separate();
             case HOT -> new HotLockBench(stage).run();
             case CLIENT -> new ClientBench(stage).besideOthers();
+            case REMOTE -> new ClientBench(stage).behindGetLock();
             case PRODUCTION -> new ClientBench(stage).inProduction();
             case SPREAD -> new HotLockBench(stage).spread();
             case BACKGROUND -> new ClientBench(stage).releasingInBackground();

@@ -1,6 +1,5 @@
 package dev.carabiner.internal.tools.bench;
 
-import dev.carabiner.internal.tools.bench.driver.Order;
 import dev.carabiner.internal.tools.bench.member.Api;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -30,6 +29,16 @@ record ClientBench(Stage stage) {
                 stage.clusters().side(Setup.REDISSON_PRODUCTION, order),
                 stage.clusters().side(Setup.ETCD_ON_DISK, order),
                 stage.clusters().side(Setup.REDISSON, order)));
+    }
+
+    /** Compares {@code getLock} in an application that has {@code remote.members} with the stock manager's. */
+    void behindGetLock() throws InterruptedException {
+        JsonObject order = Api.GET_LOCK.separate(MANY);
+        Side remote = side(Setup.REMOTE.label(), Setup.CARABINER, Setup.REMOTE, order);
+        // The other side gets as long a warm-up when its cluster starts.
+        stage.contest().prepare(remote, stage.rounds().warmUp());
+        stage.play(
+                "`getLock`, " + LockBench.work(MANY), remote, stage.clusters().side(Setup.PLAIN, order));
     }
 
     void releasingInBackground() throws InterruptedException {
@@ -66,21 +75,21 @@ record ClientBench(Stage stage) {
     }
 
     Side side(String name, Setup setup, JsonObject order) {
+        return side(name, setup, setup.client(), order);
+    }
+
+    private Side side(String name, Setup setup, Setup callers, JsonObject order) {
         return new Side(name, turn -> {
             MeasuredCluster cluster = stage.clusters().started(setup);
             List<BenchProcess> all = new ArrayList<>(cluster.members());
-            List<String> urls = new ArrayList<>();
-            for (BenchProcess member : all) {
-                urls.add(member.ask(Order.DESCRIBE.json()).getString("url"));
-            }
+            List<String> urls = cluster.urls();
             // The baseline's client stays at a random member, so it takes each in turn.
             JsonObject addressed =
                     order.copy().put("urls", String.join(",", urls)).put("url", urls.get(turn.number() % urls.size()));
             if (setup == Setup.PRODUCTION) {
                 addressed.mergeIn(stage.clusters().certificate().access());
             }
-            BenchProcess client =
-                    stage.clusters().started(setup.client()).members().get(0);
+            BenchProcess client = stage.clusters().started(callers).members().get(0);
             all.add(client);
             return Cost.ofWork(all, cluster.roles(), List.of(client), addressed, turn);
         });

@@ -77,8 +77,8 @@ final class Clusters implements AutoCloseable {
             throw failedStarts.get(setup);
         }
         try {
-            cluster =
-                    MeasuredCluster.start(setup, setup.process(launcher), setup.starts(this::certificate, this::disk));
+            cluster = MeasuredCluster.start(
+                    setup, setup.process(launcher), setup.starts(this::certificate, this::disk, this::remoteMembers));
         } catch (Exception failure) {
             failedStarts.put(setup, failure);
             throw failure;
@@ -121,5 +121,9 @@ final class Clusters implements AutoCloseable {
                     BenchDisk.in(launcher.disk().orElseThrow(() -> new Side.AbsentException("needs --data-dir"))));
         }
         return disk.get();
+    }
+
+    private List<String> remoteMembers() throws Exception {
+        return started(Setup.CARABINER).urls();
     }
 }

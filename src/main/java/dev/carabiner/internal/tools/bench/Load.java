@@ -18,6 +18,7 @@ public enum Load {
     SEPARATE,
     HOT,
     CLIENT,
+    REMOTE,
     SPREAD,
     IDLE,
     GATEWAYS,
@@ -38,7 +39,7 @@ public enum Load {
     /** Returns the loads of a run without flags: among them are all with an aim. */
     public static Set<Load> usual() {
         return EnumSet.complementOf(EnumSet.of(
-                RING, CLIENT, SPREAD, TLS, PEERS, DISK, PRODUCTION, BACKGROUND, GROWTH, ENTITIES, REGISTERS));
+                RING, CLIENT, REMOTE, SPREAD, TLS, PEERS, DISK, PRODUCTION, BACKGROUND, GROWTH, ENTITIES, REGISTERS));
     }
 
     /** Whether this load measures the lock service. */

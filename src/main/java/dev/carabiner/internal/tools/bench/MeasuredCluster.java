@@ -55,6 +55,15 @@ final class MeasuredCluster implements AutoCloseable {
         return List.copyOf(members);
     }
 
+    /** Returns the address of each member's gateway. */
+    List<String> urls() throws TimeoutException {
+        List<String> urls = new ArrayList<>();
+        for (BenchProcess member : members) {
+            urls.add(member.ask(Order.DESCRIBE.json()).getString("url"));
+        }
+        return urls;
+    }
+
     /** Gives all members an order at once, and waits for their responses. */
     void askAll(JsonObject order) throws TimeoutException {
         BenchProcess.await(

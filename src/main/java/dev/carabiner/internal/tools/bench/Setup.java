@@ -27,6 +27,8 @@ enum Setup {
     REGISTERS_TLS("TLS"),
     /** One process that is no member, with callers that use a gateway. */
     CLIENT("client"),
+    /** One application whose {@code remote.members} are those of {@link #CARABINER}. */
+    REMOTE("remote `getLock`"),
     BASELINE_CLIENT("baseline's client"),
     PREVIOUS_CLIENT("client of 0.2.0"),
     /** Three members of a release. They follow the same orders, so those must stay compatible. */
@@ -88,7 +90,9 @@ enum Setup {
     }
 
     /** Returns the order with which each process starts. */
-    List<JsonObject> starts(Callable<BenchCertificate> certificate, Callable<BenchDisk> disk) throws Exception {
+    List<JsonObject> starts(
+            Callable<BenchCertificate> certificate, Callable<BenchDisk> disk, Callable<List<String>> remoteMembers)
+            throws Exception {
         return switch (this) {
             case CARABINER, BASELINE, PREVIOUS -> BenchSettings.ofCluster(Software.CARABINER, 3, 3, Map.of());
             case TLS ->
@@ -109,6 +113,9 @@ enum Setup {
             case REGISTERS_TLS ->
                 BenchSettings.ofCluster(
                         Software.REGISTERS, 3, 3, certificate.call().settings());
+            case REMOTE ->
+                BenchSettings.ofCluster(
+                        Software.DROP_IN, 1, 1, Map.of("remote.members", String.join(",", remoteMembers.call())));
             case PLAIN -> BenchSettings.ofCluster(Software.PLAIN, 3, 3, Map.of());
             case CLIENT, BASELINE_CLIENT, PREVIOUS_CLIENT -> List.of(Software.CLIENT.order(Map.of(), 0));
             case FENCED_LOCK, PEKKO -> BenchSettings.ofPeer(3);

@@ -1,6 +1,7 @@
 package dev.carabiner.internal.tools.bench.member;
 
 import dev.carabiner.Carabiner;
+import dev.carabiner.cluster.CarabinerClusterManager;
 import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.hazelcast.PlainVertx;
 import dev.carabiner.internal.tools.bench.driver.Driver;
@@ -13,6 +14,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.eventbus.EventBusOptions;
 import io.vertx.core.json.JsonObject;
+import io.vertx.core.spi.cluster.ClusterManager;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -27,6 +29,8 @@ public enum Software {
     REGISTERS,
     /** Vert.x with its own cluster manager. */
     PLAIN,
+    /** Vert.x with the cluster manager of Carabiner. */
+    DROP_IN,
     /** No member, but callers that use the gateway of one. */
     CLIENT;
 
@@ -52,17 +56,19 @@ public enum Software {
                 yield inTime(MeasuredMember.join(member, order.getInteger("members")), member::progress);
             }
             case REGISTERS -> inTime(RegisterLoad.start(options), () -> "looking for other members");
-            case PLAIN -> inTime(plain(options), () -> "looking for other members");
+            case PLAIN ->
+                inTime(application(PlainVertx.clusterManager(options), options), () -> "looking for other members");
+            case DROP_IN -> inTime(application(new CarabinerClusterManager(options), options), () -> "starting");
             case CLIENT -> new MeasuredClient(Vertx.vertx());
         };
     }
 
-    private static Future<Driver> plain(CarabinerOptions options) {
+    private static Future<Driver> application(ClusterManager manager, CarabinerOptions options) {
         EventBusOptions loopback =
                 new EventBusOptions().setHost(options.cluster().host());
         return Vertx.builder()
                 .with(new VertxOptions().setEventBusOptions(loopback))
-                .withClusterManager(PlainVertx.clusterManager(options))
+                .withClusterManager(manager)
                 .buildClustered()
                 .map(vertx -> {
                     Context context = Contexts.create(vertx);
