@@ -348,6 +348,11 @@ public final class Mesh implements MeshAccess {
         return failure instanceof ConnectException && !(failure instanceof ConnectTimeoutException);
     }
 
+    /** Whether a dial has failed because what listens at its address is not of this cluster. */
+    public static boolean isForeign(Throwable failure) {
+        return failure instanceof UnknownPeerException unknown && !unknown.isSilent();
+    }
+
     private static Future<NetSocket> classifyDialFailure(Throwable failure) {
         boolean timedOut = failure instanceof SslHandshakeTimeoutException
                 || failure.getCause() instanceof SslHandshakeTimeoutException;

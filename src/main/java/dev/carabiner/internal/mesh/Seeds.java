@@ -66,8 +66,7 @@ final class Seeds {
             if (dial.succeeded()) {
                 return MEMBER;
             }
-            boolean isForeign = dial.cause() instanceof UnknownPeerException unknown && !unknown.isSilent();
-            return isForeign || Mesh.isRefused(dial.cause()) ? NO_MEMBER : UNCLEAR;
+            return Mesh.isForeign(dial.cause()) || Mesh.isRefused(dial.cause()) ? NO_MEMBER : UNCLEAR;
         }
     }
 

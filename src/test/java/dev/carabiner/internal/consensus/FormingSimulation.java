@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  *   <li><b>SecondGroup</b>: only one group ever comes to serve, and one more after its voters have died.
  *   <li><b>FalseProof</b>: no member advises {@code --begin-anew} while all voters run.
  *   <li><b>StoredGroup</b>: a member whose start is refused leaves no group in its directory.
+ *   <li><b>WrongGroup</b>: of two groups, one that serves stays, or else one keeps its registers.
  *   <li><b>Stuck</b>: without a cut, the group serves all members, or they name its last voter.
  * </ul>
  */
@@ -73,7 +74,8 @@ final class FormingSimulation {
             FormingSimulation::cutPodsOff,
             FormingSimulation::replacePodsDuringACut,
             FormingSimulation::losePods,
-            FormingSimulation::outliveTheMembers);
+            FormingSimulation::outliveTheMembers,
+            FormingSimulation::mergeTwoSurvivors);
 
     private final Consumer<FormingSimulation> scenario;
     /** Alternates between the two forms of a scenario that has two. */
@@ -224,6 +226,29 @@ final class FormingSimulation {
         }
         scheduler.runFor(CUT);
         awaitService();
+    }
+
+    /** Hazelcast merges two groups that have each just lost a voter. In the variant, the second has lost none, and serves. */
+    private void mergeTwoSurvivors() {
+        int first = hosts.id(0).compareTo(hosts.id(1)) < 0 ? 0 : 1;
+        servePods(first, 2);
+        SimHazelcast otherSide = new SimHazelcast(scheduler, hosts);
+        otherSide.start(POD, variant ? new int[] {1 - first} : new int[] {1 - first, 3});
+        awaitService();
+        scheduler.runFor(CUT);
+        for (int host = 2; host <= (variant ? 2 : 3); host++) {
+            hazelcast.kill(host, CUT);
+            hosts.addresses.move(SimHost.name(host));
+        }
+        scheduler.runFor(Duration.ofSeconds(3)); // Until no leader counts on the dead.
+        hosts.endGroup();
+        otherSide.mergeInto(hazelcast);
+        scheduler.runFor(LONG_CUT);
+        awaitService();
+        String survivor = "/from/" + hosts.members().get(first).voter();
+        if (hosts.groups().stream().anyMatch(group -> group.endsWith(survivor) == variant)) {
+            violations.add("WrongGroup: " + hosts.groups());
+        }
     }
 
     private void servePods(int... starting) {

@@ -21,7 +21,7 @@ final class SimHazelcast {
 
     private final SimScheduler scheduler;
     private final FormingHosts hosts;
-    private final Map<String, HazelcastMember> listed = new LinkedHashMap<>();
+    private Map<String, HazelcastMember> listed = new LinkedHashMap<>();
     private boolean publishesIds = true;
 
     SimHazelcast(SimScheduler scheduler, FormingHosts hosts) {
@@ -50,6 +50,12 @@ final class SimHazelcast {
                 refresh(member, process);
             });
         }
+    }
+
+    /** Ends a split. Both sides have one list from now on. */
+    void mergeInto(SimHazelcast other) {
+        other.listed.putAll(listed);
+        listed = other.listed;
     }
 
     /** Kills a member, which Hazelcast lists for this much longer. */

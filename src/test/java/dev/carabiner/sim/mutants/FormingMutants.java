@@ -108,6 +108,18 @@ final class FormingMutants {
                     "It does not withdraw its address.",
                     edit("HazelcastView", "|| detector.refuses(address)", "")),
             Mutant.of(
+                    "a survivor continues beside another group that Hazelcast lists",
+                    "Both would grant.",
+                    edit("QuorumLossPolicy", "rivals.isEmpty()", "true")),
+            Mutant.of(
+                    "two survivors that Hazelcast lists wait for each other",
+                    "One has to give up.",
+                    edit("QuorumLossPolicy", "|| id.compareTo(self) < 0", "")),
+            Mutant.of(
+                    "a survivor waits for a serving group that Hazelcast lists",
+                    "That one never gives up.",
+                    edit("QuorumLossPolicy", "others.isInOtherGroupWithLeader(id) ||", "")),
+            Mutant.of(
                     "a guessed address is dialled only once",
                     "A member on a busy host can miss a handshake.",
                     edit("Seeds", "state.dials >= GUESS_DIAL_LIMIT", "true")),

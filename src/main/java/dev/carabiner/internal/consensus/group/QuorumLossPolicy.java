@@ -97,15 +97,23 @@ public final class QuorumLossPolicy {
     }
 
     /**
-     * A member that Hazelcast lists may be serving, or about to. If that is in another group, this
-     * member joins it. Without a seat, it also gives way to those that could continue as it does.
+     * A member that Hazelcast lists is a rival if it is in another group or, where this one has no
+     * seat, if it could continue as well. This member joins a rival that serves. Among those that do
+     * not, the one with the lowest id keeps its registers, and continues when the others have given up.
      */
     private Decision asLastOfItsGroup(boolean seated) {
         if (!others.hearsHazelcastMembers()) {
             return Decision.STAY;
         }
-        boolean hasRival = others.hazelcastMembersWithGroup().anyMatch(id -> !seated || others.isInOtherGroup(id));
-        return hasRival && !plan.strict() ? Decision.ABANDON : Decision.CONTINUE_ALONE;
+        List<String> rivals = others.hazelcastMembersWithGroup()
+                .filter(id -> !seated || others.isInOtherGroup(id))
+                .toList();
+        if (plan.strict() || rivals.isEmpty()) {
+            return Decision.CONTINUE_ALONE;
+        }
+        return rivals.stream().anyMatch(id -> others.isInOtherGroupWithLeader(id) || id.compareTo(self) < 0)
+                ? Decision.ABANDON
+                : Decision.STAY;
     }
 
     /**

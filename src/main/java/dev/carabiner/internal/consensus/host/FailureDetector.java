@@ -4,6 +4,7 @@ import dev.carabiner.internal.mesh.Endpoint;
 import dev.carabiner.internal.mesh.Mesh;
 import dev.carabiner.internal.mesh.MeshAccess;
 import dev.carabiner.internal.ports.Ticker;
+import io.vertx.core.AsyncResult;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -98,7 +99,7 @@ final class FailureDetector {
         return probe != null && probe.evidence.isAtLeast(needed);
     }
 
-    /** Whether this address refuses connections. Dials as {@link #hasEnded} does. */
+    /** Whether no member of this cluster listens at an address, as far as a refusal shows. Dials as {@link #hasEnded} does. */
     boolean refuses(String address) {
         return hasEnded(new Incarnation(ANY, address), Evidence.REFUSED);
     }
@@ -129,13 +130,18 @@ final class FailureDetector {
     private void dial(Incarnation incarnation, Endpoint address, Probe probe) {
         long number = ++probe.dials;
         mesh.incarnationAt(address).onComplete(outcome -> {
-            boolean isSame = incarnation.id().equals(ANY) || incarnation.id().equals(outcome.result());
-            Evidence evidence = outcome.succeeded()
-                    ? isSame ? Evidence.NONE : Evidence.REPLACED
-                    : Mesh.isRefused(outcome.cause()) ? Evidence.REFUSED : Evidence.NONE;
+            Evidence evidence = evidenceOf(outcome, incarnation.id());
             if (probe.record(number, evidence) && evidence != Evidence.NONE) {
                 onEnded.run();
             }
         });
+    }
+
+    private static Evidence evidenceOf(AsyncResult<String> outcome, String id) {
+        if (outcome.succeeded()) {
+            return id.equals(ANY) || id.equals(outcome.result()) ? Evidence.NONE : Evidence.REPLACED;
+        }
+        boolean refused = Mesh.isRefused(outcome.cause()) || (id.equals(ANY) && Mesh.isForeign(outcome.cause()));
+        return refused ? Evidence.REFUSED : Evidence.NONE;
     }
 }

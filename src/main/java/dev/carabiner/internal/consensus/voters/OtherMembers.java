@@ -27,6 +27,8 @@ public final class OtherMembers {
     private final Map<String, Fresh> fresh = new HashMap<>();
     /** The members that have announced another group, and so have no seat in this one. */
     private final Set<String> inOtherGroup = new HashSet<>();
+    /** Those of them whose group had a leader at their last announcement. */
+    private final Set<String> inWorkingGroup = new HashSet<>();
 
     /** The seats that voters have given up for good, by voter. */
     private final Map<String, Packet.Left> left = new HashMap<>();
@@ -71,6 +73,11 @@ public final class OtherMembers {
         boolean foreign = own.isForeign(announcement.generation());
         fresh.remove(id);
         boolean unused = foreign ? inOtherGroup.add(id) : inOtherGroup.remove(id);
+        if (foreign && !announcement.leader().isEmpty()) {
+            inWorkingGroup.add(id);
+        } else {
+            inWorkingGroup.remove(id);
+        }
         boolean continuesAlone = (foreign || own.present().isEmpty())
                 && VoterIds.isDurable(id)
                 && announcement.generation().isContinuedAloneBy(id);
@@ -140,6 +147,7 @@ public final class OtherMembers {
     /** Forgets the state that concerns the group that this member leaves. */
     public void leaveGroup() {
         inOtherGroup.clear();
+        inWorkingGroup.clear();
         survivors.forget(self);
         liveness.clear();
     }
@@ -235,6 +243,10 @@ public final class OtherMembers {
 
     public boolean isInOtherGroup(String id) {
         return inOtherGroup.contains(id);
+    }
+
+    public boolean isInOtherGroupWithLeader(String id) {
+        return inWorkingGroup.contains(id);
     }
 
     /** Counts the other seats of a generation that are vacant, or whose voter matches. */
