@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
@@ -39,13 +40,21 @@ final class OptionsFile {
     }
 
     private Optional<Node> load() {
+        String text = "";
         try {
-            return YamlText.parse(
-                    name,
-                    FileText.of(Files.readAllBytes(PlatformText.path(name))).text());
+            text = FileText.of(Files.readAllBytes(PlatformText.path(name))).text();
+            return YamlText.parse(name, text);
         } catch (IOException unreadable) {
             throw new InvalidOptionException("config: " + name + " (expected: a readable file)", unreadable);
         } catch (YamlEngineException | IllegalArgumentException malformed) {
+            if (malformed instanceof MarkedYamlEngineException marked && Settings.mayHoldSecret(text)) {
+                // The message of the parser quotes the file.
+                String place = marked.getProblemMark()
+                        .map(mark -> ", line " + (mark.getLine() + 1))
+                        .orElse("");
+                throw new InvalidOptionException(
+                        "config: " + name + place + " (expected: YAML)\n" + marked.getProblem());
+            }
             throw new InvalidOptionException(
                     "config: " + name + " (expected: YAML)\n" + malformed.getMessage(), malformed);
         }

@@ -27,6 +27,7 @@ import java.util.stream.Collectors;
 final class Settings {
     static final String NOT_SHOWN = "(not shown)";
 
+    private static final Pattern SECRET_KEY = Pattern.compile("(?im)^[^#\\n]*(credential|private key)|\\Aremote");
     private static final String PRINTABLE = "printable ASCII without spaces";
     private static final String NONE = "none";
 
@@ -120,9 +121,13 @@ final class Settings {
                         + ")"));
     }
 
-    /** Hides each value in the section that has secrets, because its key may be misspelt. */
     static String shown(String path, String value) {
-        return path.startsWith("remote.") ? NOT_SHOWN : value;
+        return mayHoldSecret(path) ? NOT_SHOWN : value;
+    }
+
+    /** Whether a key or a file may have a secret of {@code remote.*}, even under a misspelt or misplaced key. */
+    static boolean mayHoldSecret(String text) {
+        return SECRET_KEY.matcher(text).find();
     }
 
     /** Variables of the environment that the platform has set, with their values. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.carabiner.TestAuthority;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -55,6 +56,24 @@ final class RemoteOptionsTest {
                 .hasMessageNotContaining("s3cret")
                 .hasNoCause();
         assertThat(REMOTE.with("remote.credential", "s3cret").toString()).doesNotContain("s3cret");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "remote:\n  credential:s3cret",
+                "credential: s3cret",
+                "Remote:\n  token: s3cret",
+                "name: a\nremote:\n  credential: \"s3cret\n",
+                "remote:\n  prefix: a\n    credential: s3cret"
+            })
+    void secret_inAFileWithAMistake_isNotShown(String yaml, @TempDir Path folder) throws Exception {
+        Path file = Files.writeString(folder.resolve("shop.yaml"), yaml);
+
+        assertThatThrownBy(() -> CarabinerOptions.load(Map.of(), Map.of("config", file.toString())))
+                .hasMessageContaining("shop.yaml")
+                .hasMessageNotContaining("s3cret")
+                .hasNoCause();
     }
 
     @Test
