@@ -50,8 +50,11 @@ public final class QueueingLockProvider implements LockProvider {
      * service never becomes ready, for example without a quorum.
      */
     static final Duration START_TIMEOUT = Duration.ofSeconds(10);
-    /** The delay before a retry, if a service that has only just started is still unavailable. */
+    /** The delay before a retry, if the service is unavailable. */
     private static final Duration RETRY_DELAY = Duration.ofMillis(25);
+
+    /** With less time left than this, a retry would end long after the timeout. */
+    private static final long LAST_RETRY_MILLIS = 1_000;
 
     private final Vertx vertx;
     private final Context queueContext;
@@ -279,12 +282,12 @@ public final class QueueingLockProvider implements LockProvider {
             fail(caller, timedOut(caller, ": this member is saturated: " + cause.getMessage()));
         } else if (!code.equals(Optional.of(ErrorCode.UNAVAILABLE)) || !pending.contains(caller)) {
             fail(caller, cause);
-        } else if (justStarted) {
-            // The registers of a new cluster grant nothing for a moment. No lock is held, so a
-            // retry is safe.
+        } else if (justStarted || caller.leftMillis() > LAST_RETRY_MILLIS) {
+            // The registers of a new cluster grant nothing for a moment, and an acquire gives up a grant
+            // that it cannot renew. No lock is held, so a retry is safe.
             var unused = timers.after(RETRY_DELAY, () -> forward(joined, caller));
         } else {
-            // The retries have ended, because the next one would come too late.
+
             VertxException timeout = timedOut(caller, ": " + cause.getMessage() + "; " + progress.get());
             var unused = timers.after(Duration.ofMillis(caller.leftMillis() + 1), () -> fail(caller, timeout));
         }

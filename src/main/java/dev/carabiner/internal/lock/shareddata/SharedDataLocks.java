@@ -35,7 +35,7 @@ public final class SharedDataLocks implements MemberLocks {
 
     /**
      * Longer waits are cut to this length, so that deadlines do not overflow. There is no other
-     * bound: a wait takes one entry in memory, keeps its place in the queue however long it lasts,
+     * bound: a wait takes one entry in memory, is prolonged to keep its place in the queue,
      * and ends with its caller's process.
      */
     private static final Duration MAX_WAIT = Duration.ofDays(36_500);

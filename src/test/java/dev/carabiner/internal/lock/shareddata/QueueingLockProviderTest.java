@@ -23,8 +23,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -83,6 +85,23 @@ final class QueueingLockProviderTest {
         for (String expected : List.of("a", "b", "c", "d")) {
             assertThat(asked.poll(10, TimeUnit.SECONDS)).isEqualTo(expected);
         }
+    }
+
+    @Test
+    @Tag("slow")
+    void acquire_unavailableAfterTheStart_isRetriedUntilItsTimeout() throws Exception {
+        AtomicBoolean available = new AtomicBoolean();
+        start.complete((lock, waitMillis, gone) -> available.get()
+                ? Future.succeededFuture(() -> {})
+                : Future.failedFuture(LockFailures.unavailable("no quorum")));
+        Future<Lock> patient = locks.acquire("a", LONG);
+        Future<Lock> brief = locks.acquire("b", QueueingLockProvider.START_TIMEOUT.plusMillis(500));
+
+        assertThatThrownBy(() -> brief.await(60, TimeUnit.SECONDS))
+                .hasMessage("Timed out waiting to get lock b after 10500 ms: no quorum; on its way");
+        available.set(true);
+
+        assertThat(patient.await(10, TimeUnit.SECONDS)).isNotNull();
     }
 
     @Test
