@@ -329,7 +329,7 @@ final class Connection implements MemberSocket.Listener {
             return;
         }
         rotation.replace(discovery.addresses(from.address(), welcome, credentials.exist()));
-        if (!up) {
+        if (!up && user.owner().isEmpty()) {
             use(from);
         }
     }

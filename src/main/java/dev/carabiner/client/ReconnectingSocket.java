@@ -305,7 +305,7 @@ final class ReconnectingSocket {
         } else {
             // A call that can never be sent fails now, and not when there is a socket.
             Optional<String> unused = messageOrRefuse(id, request, System.nanoTime());
-            if (request.acquires() || request.renews()) {
+            if (request.acquires() || request.renews() || request.isForCounter()) {
                 connection.ifPresent(down -> down.reconnectSoon(System.nanoTime()));
             }
         }

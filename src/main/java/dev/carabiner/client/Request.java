@@ -264,8 +264,14 @@ final class Request {
         return nowNanos - waitEndNanos() > SILENCE_TIMEOUT.toNanos();
     }
 
-    /** Whether this is a message to an entity whose sender no longer expects it to be handled. */
+    /**
+     * Whether this is a message to an entity whose sender no longer expects it to be handled, or a
+     * change of a counter that the client would give up before its response is due.
+     */
     boolean isTooLateToSendAt(long nowNanos) {
+        if (changesCounter()) {
+            return isOverAt(nowNanos + SILENCE_TIMEOUT.dividedBy(2).toNanos());
+        }
         return isForEntity() && waitMillis > 0 && nowNanos - waitEndNanos() >= 0;
     }
 

@@ -44,6 +44,12 @@ final class CounterCallsTest {
     }
 
     @Test
+    void change_withoutTimeForItsResponse_isNotSent() {
+        assertThat(change.isTooLateToSendAt(7 * SECOND_NANOS)).isFalse();
+        assertThat(change.isTooLateToSendAt(9 * SECOND_NANOS)).isTrue();
+    }
+
+    @Test
     void change_refusedTooLateForAnotherResponse_ends() {
         assertThat(calls.removeRefused(id, LockFailures.unavailable("no leader"), 7 * SECOND_NANOS))
                 .contains(change);
