@@ -72,10 +72,9 @@ cluster:
   priority: 0
 
   # The silence after which Hazelcast expels a member: 5s to 1h, in whole seconds. Locks with a quorum do not
-  # depend on it. Default: 5s
-  # in `carabiner node`, and 60s in an application. The shortest value in a cluster can win, so set 60s if applications
-  # are members too. Cost of less: a pause can undo writes to their shared maps, and run their HA verticles twice. Cost
-  # of more: maps and new members wait longer for a frozen member.
+  # depend on it. Default: 5s in `carabiner node`, and 60s in an application. The shortest value in a cluster can win, so
+  # set 60s if applications are members too. Cost of less: a pause can undo writes to their shared maps, and run their
+  # HA verticles twice. Cost of more: maps and new members wait longer for a frozen member.
   # expelAfter: 60s
 
   # Mutual TLS 1.3 between members, for locks (cluster.meshPort) and the event bus (cluster.busPort). (same: on for all

@@ -112,6 +112,9 @@ final class RemoteModeIT {
             awaitHealth(manager, Status.DOWN, "refused");
 
             Future<Lock> waiting = lock(vertx, 60_000);
+            for (int worker = 0; worker < VertxOptions.DEFAULT_WORKER_POOL_SIZE; worker++) {
+                var unused = vertx.executeBlocking(() -> await(waiting), false); // Connecting must need none of them.
+            }
             durable.restart(0);
             Lock held = await(waiting);
             await(durable.member(0).close());

@@ -51,7 +51,7 @@ enum DeploymentEvent {
     /** Whether the lock must never have two holders, and the counter never repeat or fall. */
     boolean mustBeCleanIn(PodMode mode) {
         return switch (this) {
-            case ROLL, KILL_ONE, KILL_TWO, LOSE_HOST, TO_NONE -> mode == PodMode.REMOTE;
+            case KILL_TWO, LOSE_HOST, TO_NONE -> mode == PodMode.REMOTE;
             default -> mode != PodMode.STOCK;
         };
     }

@@ -47,7 +47,7 @@ public final class ClusterMember {
         return of(manager);
     }
 
-    /** @throws IllegalStateException if a process with these settings is no member of the lock service */
+    /** Throws an {@link IllegalStateException} if a process with these settings is no member of the lock service. */
     public static void requireMember(CarabinerOptions options) {
         options.remote().ifPresent(remote -> {
             throw new IllegalStateException("remote.members: " + String.join(",", remote.members())

@@ -155,7 +155,9 @@ final class MemberLifecycle {
         registrationRepair = Optional.of(entries.keep(vertx, hazelcast, manager.getNodeId(), manager::getNodeInfo));
         mesh.ifOpen(open -> {
             quiet.follow(open, hazelcastAddress());
-            DepartedMembers.announce(open, hazelcast.getCluster());
+            if (setup.meshDiscovers()) {
+                DepartedMembers.announce(open, hazelcast.getCluster());
+            }
         });
         registers.ifPresent(own -> {
             routes.follow(mesh.get(), hazelcast.getCluster(), manager);
@@ -188,12 +190,18 @@ final class MemberLifecycle {
 
     /** The others would wait for this member for as long as the application's Hazelcast runs. Never fails. */
     private Future<Void> withdraw() {
-        return manager.isBorrowed()
-                ? new NodeMetadata(manager)
-                        .withdraw()
-                        .timeout(RELEASE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                        .otherwiseEmpty()
-                : Future.succeededFuture();
+        if (!manager.isBorrowed()
+                || !manager.getHazelcastInstance().getLifecycleService().isRunning()) {
+            return Future.succeededFuture();
+        }
+        return new NodeMetadata(manager)
+                .withdraw()
+                .timeout(RELEASE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .onFailure(failure -> LOG.log(
+                        System.Logger.Level.WARNING,
+                        "the other members may wait for this one until its Hazelcast stops: {0}",
+                        failure.getMessage()))
+                .otherwiseEmpty();
     }
 
     private Future<Void> joinHazelcast() {

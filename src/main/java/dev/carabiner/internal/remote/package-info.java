@@ -8,7 +8,7 @@
  * <p>Entry class: {@link RemoteCluster}.
  *
  * <p>Invariant: the processes of one Hazelcast cluster take their locks and counters from one
- * cluster, whatever addresses they have ({@link ClusterChoice}).
+ * cluster, provided that clusters have different names ({@link ClusterChoice}).
  */
 @NullMarked
 @CheckReturnValue

@@ -48,13 +48,15 @@ public final class Contexts {
     /**
      * The same, on a thread that no verticle shares, so that a busy application delays nothing here.
      * That is the loop on which Vert.x accepts connections: it is nearly idle, is watched for blocking,
-     * and lives as long as the others.
+     * and lives as long as the others. Blocking tasks use the internal pool of Vert.x, because all
+     * workers of the application may be waiting for locks.
      */
     public static Context createApart(Vertx vertx) {
         VertxInternal internal = (VertxInternal) vertx;
         return internal.contextBuilder()
                 .withThreadingModel(ThreadingModel.EVENT_LOOP)
                 .withEventLoop(internal.acceptorEventLoopGroup().next())
+                .withWorkerPool(internal.internalWorkerPool())
                 .withCloseFuture(new CloseFuture())
                 .build();
     }
