@@ -25,13 +25,14 @@ import org.junit.Test;
  * manager only. All tests share these members, except those that close one. An operator call breaks
  * the locks that a test has left behind.
  */
+@SuppressWarnings("NullAway.Init") // Both forms of startShared set the static fields.
 public class VertxLockContractIT extends ClusteredAsynchronousLockTest {
     private static ThreeMembers operated;
     private static PlainMembers lasting;
     private static List<Vertx> shared;
-    private static Map<String, String> settings;
+    private static Map<String, String> settings = Map.of();
 
-    private final PlainMembers members = new PlainMembers(numNodes, settings);
+    private final PlainMembers members = new PlainMembers(numNodes, Map.of());
 
     @BeforeClass
     public static void startShared() throws Exception {
@@ -54,7 +55,7 @@ public class VertxLockContractIT extends ClusteredAsynchronousLockTest {
 
     @Override
     protected ClusterManager getClusterManager() {
-        return members.manager(Map.of());
+        return members.manager(settings);
     }
 
     @Override

@@ -12,8 +12,9 @@ public final class VertxRemoteCounterContractIT extends ClusteredSharedCounterTe
     private static ThreeMembers node;
 
     /** Each test expects new counters. */
-    private final PlainMembers members = new PlainMembers(
-            numNodes, Map.of("remote.members", node.member(0).http(), "remote.prefix", UUID.randomUUID() + "/"));
+    private final String prefix = UUID.randomUUID() + "/";
+
+    private final PlainMembers members = new PlainMembers(numNodes, Map.of());
 
     @BeforeClass
     public static void startNode() throws Exception {
@@ -27,6 +28,6 @@ public final class VertxRemoteCounterContractIT extends ClusteredSharedCounterTe
 
     @Override
     protected ClusterManager getClusterManager() {
-        return members.manager(Map.of());
+        return members.manager(Map.of("remote.members", node.member(0).http(), "remote.prefix", prefix));
     }
 }

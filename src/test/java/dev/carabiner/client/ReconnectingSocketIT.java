@@ -436,7 +436,7 @@ final class ReconnectingSocketIT {
                 .mapToObj(delta -> link.call("counter.add", JsonObject.of("delta", delta)))
                 .toList();
 
-        changes.forEach(TestCluster::await);
+        changes.forEach(call -> assertThat(TestCluster.await(call)).isNotNull());
         assertThat(second.asked("counter.add")).hasSize(20).doesNotHaveDuplicates();
     }
 
