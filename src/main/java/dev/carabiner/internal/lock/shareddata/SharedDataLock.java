@@ -54,7 +54,7 @@ final class SharedDataLock implements Lock, RenewalSchedule.Listener {
         RELEASED
     }
 
-    /** @param ended called once, when the lock is no longer held */
+    /** @param ended called once, when the lock is lost, or its release is over */
     SharedDataLock(
             HolderContext context,
             LockLink link,
@@ -115,7 +115,6 @@ final class SharedDataLock implements Lock, RenewalSchedule.Listener {
         assert context.isCurrent() : "not on the holder's context";
         state = last;
         renewals.stop();
-        ended.accept(this);
     }
 
     private void released(AsyncResult<Boolean> outcome) {
@@ -128,6 +127,7 @@ final class SharedDataLock implements Lock, RenewalSchedule.Listener {
         } else if (!outcome.result()) {
             LOG.log(Level.WARNING, "late release of lock {0} has no effect: its lease had ended", key.lock());
         }
+        ended.accept(this);
         freed.complete();
     }
 
@@ -171,6 +171,7 @@ final class SharedDataLock implements Lock, RenewalSchedule.Listener {
     void lost(String how) {
         if (state == State.HELD) {
             end(State.LOST);
+            ended.accept(this);
             LOG.log(Level.ERROR, "lock {0} was lost while held: {1}", key.lock(), how);
         }
     }

@@ -57,7 +57,9 @@ public final class SharedDataLocks implements MemberLocks {
     /** Also has those that have no lease id yet, and those that are being cancelled. */
     private final Set<Acquisition> unsettled = new LinkedHashSet<>();
 
+    /** Also has those whose release is not confirmed yet. */
     private final Map<String, SharedDataLock> held = new LinkedHashMap<>();
+
     private boolean closed;
 
     /** @param link responds on {@code context}; used for these locks only */

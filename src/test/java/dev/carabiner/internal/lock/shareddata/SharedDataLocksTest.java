@@ -126,6 +126,22 @@ final class SharedDataLocksTest {
     }
 
     @Test
+    void close_duringARelease_waitsForIt() {
+        Lock lock = lock();
+        refuse(LockCommand.Release.class);
+        lock.release();
+
+        Future<Void> closing = locks.close();
+        cluster.time.passMillis(100);
+        assertThat(closing.isComplete()).isFalse();
+
+        cluster.loseNothing();
+        cluster.time.passMillis(800);
+        assertThat(closing.succeeded()).isTrue();
+        assertThat(cluster.holders()).isEmpty();
+    }
+
+    @Test
     void wait_ofACallerThatIsGone_isWithdrawnAndItsLockStays() {
         Lock lock = lock();
         Future<Lock> waiting = locks.acquire(LockTestCluster.LOCK, 60_000, gone.future());
