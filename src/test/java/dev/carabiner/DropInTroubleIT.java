@@ -22,6 +22,8 @@ import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that an application which is a member waits where it must, and says why. */
 final class DropInTroubleIT {
@@ -103,8 +105,9 @@ final class DropInTroubleIT {
                 .allMatch(line -> line.contains(applications.port(2) + " holds a part of the maps [carts] "));
     }
 
-    @Test
-    void manager_withOptionsBesideAClusterXml_warns(@TempDir Path classes) throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void manager_withOptionsBesideAClusterXml_warns(boolean reloads, @TempDir Path classes) throws Exception {
         Files.writeString(classes.resolve("cluster.xml"), "not even read");
         Thread here = Thread.currentThread();
         ClassLoader usual = here.getContextClassLoader();
@@ -115,6 +118,9 @@ final class DropInTroubleIT {
             manager = new PlainMembers(1, Map.of()).manager(Map.of());
         } finally {
             here.setContextClassLoader(usual);
+        }
+        if (reloads) {
+            manager.setConfig(manager.loadConfig());
         }
 
         applications.start(manager);

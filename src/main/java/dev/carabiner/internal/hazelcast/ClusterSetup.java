@@ -167,7 +167,7 @@ final class ClusterSetup {
             LOG.log(
                     System.Logger.Level.WARNING,
                     "ignoring the Hazelcast configuration {0}, with its discovery and its maps, because the settings"
-                            + " were passed in code (expected: new CarabinerClusterManager() without arguments, or setConfig)",
+                            + " were passed in code (expected: new CarabinerClusterManager() without arguments)",
                     location);
         }
     }

@@ -160,7 +160,9 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
      */
     @Override
     public Config loadConfig() {
-        return ClusterSetup.of(ownOptions.get(), file.get(), memberId).load(ownClasses);
+        ClusterSetup own = ClusterSetup.of(ownOptions.get(), file.get(), memberId);
+        ignoredFile.ifPresent(own::warnOfIgnored);
+        return own.load(ownClasses);
     }
 
     /**
