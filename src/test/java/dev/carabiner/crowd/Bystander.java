@@ -1,5 +1,6 @@
 package dev.carabiner.crowd;
 
+import java.util.ArrayList;
 import dev.carabiner.LockOptions;
 import dev.carabiner.Locks;
 import io.vertx.core.Vertx;
@@ -23,6 +24,9 @@ final class Bystander implements Application {
 
     // Guarded by this.
     private final Map<String, Long> openSinceNanos = new HashMap<>();
+    private final List<Long> renewedMillis = new ArrayList<>();
+    private long remainingMillis = TTL.toMillis();
+    private long leastRemainingMillis = TTL.toMillis();
     private int probes;
     private long longestMillis;
     private long longestFromMillis;
@@ -44,7 +48,8 @@ final class Bystander implements Application {
                 }
             }
             case "probe" -> timer = vertx.setPeriodic(50, tick -> probe(connected.orElseThrow()));
-            case "settle" -> {
+            case "renew" -> tally.awaitRenewals(TTL);
+case "settle" -> {
                 tally.awaitRenewals(TTL);
                 vertx.cancelTimer(timer);
                 Application.awaitUntil(
@@ -57,16 +62,26 @@ final class Bystander implements Application {
     @Override
     public synchronized JsonObject state() {
         openSinceNanos.values().forEach(this::waitedSince);
-        return tally.toJson().put("longestMillis", longestMillis).put("longestFromMillis", longestFromMillis);
+        return tally.toJson().put("longestMillis", longestMillis).put("longestFromMillis", longestFromMillis).put("leastRemainingMillis", leastRemainingMillis).put("renewedMillis", List.copyOf(renewedMillis));
     }
 
     private synchronized void probe(Locks locks) {
+watchRenewals();
         String name = "bystander-free-" + probes++;
         long startNanos = System.nanoTime();
         openSinceNanos.put(name, startNanos);
         tally.count(locks.acquire(name, OPTIONS)
                 .andThen(outcome -> answered(name, startNanos))
                 .compose(lease -> tally.watch(lease).release()));
+    }
+
+    private void watchRenewals() {
+        long before = remainingMillis;
+        remainingMillis = tally.leastRemaining().toMillis();
+        leastRemainingMillis = Math.min(leastRemainingMillis, remainingMillis);
+        if (remainingMillis > before) {
+            renewedMillis.add(System.currentTimeMillis());
+        }
     }
 
     private synchronized void answered(String name, long startNanos) {

@@ -1,5 +1,6 @@
 package dev.carabiner.crowd;
 
+import java.util.List;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -25,6 +26,12 @@ enum Case {
     RATE_BURST(20_000),
     RATE_BURST_OLD_CLIENT(20_000),
     RATE_SIGTERM(15_000),
+    /** Three seconds into such a burst, the leader suffers a fault. The bystander's renewals are due just then. */
+    BURST_PAUSE(20_000),
+    BURST_KILL(20_000),
+    BURST_SIGTERM(20_000),
+    /** Clients hold leases beside eight busy threads. Each member restarts as soon as the cluster is whole. */
+    ROLLING_RESTART(40_000),
     /** Both followers are dead, and waits with metadata arrive at the last member. */
     NO_QUORUM(10_000);
 
@@ -41,8 +48,8 @@ enum Case {
     /** Returns the number of the crowd's Java clients. */
     int clients() {
         return switch (this) {
-            case HELD_SIGTERM, HELD_KILL, HELD_PAUSE, RATE_SIGTERM -> 12;
-            case RATE_BURST, RATE_BURST_OLD_CLIENT -> 30;
+            case HELD_SIGTERM, HELD_KILL, HELD_PAUSE, RATE_SIGTERM, ROLLING_RESTART -> 12;
+            case RATE_BURST, RATE_BURST_OLD_CLIENT, BURST_PAUSE, BURST_KILL, BURST_SIGTERM -> 30;
             default -> 1;
         };
     }
@@ -63,10 +70,14 @@ enum Case {
         };
     }
 
+    List<String> compilerFlags() {
+        return this == ROLLING_RESTART ? List.of("-XX:TieredStopAtLevel=1") : List.of();
+    }
+
     Map<String, String> environment() {
         return switch (this) {
             case READERS -> Map.of("CARABINER_LOCKS_MEMORY", "128MiB");
-            case RATE_BURST, RATE_BURST_OLD_CLIENT, RATE_SIGTERM -> Map.of("CARABINER_LIMITS_RATE", "1000");
+            case RATE_BURST, RATE_BURST_OLD_CLIENT, RATE_SIGTERM, BURST_PAUSE, BURST_KILL, BURST_SIGTERM -> Map.of("CARABINER_LIMITS_RATE", "1000");
             default -> Map.of();
         };
     }
@@ -86,6 +97,10 @@ enum Case {
     }
 
     Duration bystanderWaitLimit() {
-        return Duration.ofSeconds(this == HELD_PAUSE ? 5 : 3);
+        return Duration.ofSeconds(switch (this) {
+            case HELD_PAUSE -> 5;
+            case BURST_PAUSE, BURST_KILL, BURST_SIGTERM, ROLLING_RESTART -> 10;
+            default -> 3;
+        });
     }
 }

@@ -1,5 +1,7 @@
 package dev.carabiner.crowd;
 
+import java.util.stream.Stream;
+import java.util.OptionalLong;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,12 +26,15 @@ final class CrowdRun {
     private static final Pattern LOGGED_LOSS =
             Pattern.compile("lock (\\S+) (?:was lost while held|could not be renewed|has no effect)");
 
-    private final Setup setup;
+    private static final int BUSY_THREADS = 8;
+
+private final Setup setup;
     private final Processes processes;
     private final List<String> faults = new ArrayList<>();
     private final List<String> findings = new ArrayList<>();
     private final NavigableMap<Long, String> phasesByMillis = new TreeMap<>();
-    private int leader;
+    private OptionalLong faultMillis = OptionalLong.empty();
+private int leader;
 
     CrowdRun(Setup setup) {
         this.setup = setup;
@@ -77,8 +82,11 @@ final class CrowdRun {
             case HELD_SIGTERM, RATE_SIGTERM -> holdThrough("TERM");
             case HELD_KILL -> holdThrough("KILL");
             case HELD_PAUSE -> holdThrough("STOP");
-            default -> {
-                take("burst", "crowd");
+            case BURST_PAUSE -> burstThrough("STOP");
+            case BURST_KILL -> burstThrough("KILL");
+            case BURST_SIGTERM -> burstThrough("TERM");
+            case ROLLING_RESTART -> holdThroughRestarts();
+            default -> { take("burst", "crowd");
                 processes.take("finish", leader, "crowd");
             }
         }
@@ -92,19 +100,57 @@ final class CrowdRun {
         take("hold", "crowd");
         begin("rest");
         Setup.sustain(REST);
+        strike(processes.awaitLeader(), signal, Duration.ofSeconds(5));
+        take("renew", "crowd");
+    }
+
+    private void burstThrough(String signal) throws IOException, InterruptedException {
         int victim = processes.awaitLeader();
-        findings.add("SIG" + signal + " to n" + victim + ", bystander began at n" + (leader + 1) % 3);
+        processes.take("renew", leader, "bystander"); // The next renewals are due in 3.3 s.
+        begin("burst");
+        processes.begin("burst", leader, "crowd");
+        Thread.sleep(3_000);
+        strike(victim, signal, Duration.ofMillis(2_500));
+        take("finish", "crowd");
+    }
+
+    /** @param pause how long {@code STOP} lasts */
+    private void strike(int victim, String signal, Duration pause) throws IOException, InterruptedException {
         begin("fault");
+        faultMillis = OptionalLong.of(phasesByMillis.lastKey());
+        findings.add("SIG%s to n%d at %s, bystander began at n%d".formatted(signal, victim, Instant.now(), (leader + 1) % 3));
         if (signal.equals("STOP")) {
-            processes.member(victim).signal(signal);
-            Thread.sleep(5_000);
-            processes.member(victim).signal("CONT");
-            processes.awaitWhole();
+            processes.pause(victim, pause);
         } else {
             processes.end(victim, signal);
         }
         leader = processes.awaitLeader();
-        take("renew", "crowd");
+    }
+
+    private void holdThroughRestarts() throws IOException, InterruptedException {
+        take("hold", "crowd");
+        begin("rest");
+        Setup.sustain(REST);
+        List<Thread> busy = Stream.generate(() -> new Thread(CrowdRun::spin)).limit(BUSY_THREADS).toList();
+        busy.forEach(Thread::start);
+        try {
+            for (int i = 0; i < 3; i++) {
+                begin("restart of n" + i);
+                processes.end(i, "TERM");
+                processes.startMember(i);
+                processes.awaitWhole();
+            }
+            take("renew", "crowd");
+        } finally {
+            busy.forEach(Thread::interrupt);
+        }
+        leader = processes.awaitLeader();
+    }
+
+    private static void spin() {
+        while (!Thread.interrupted()) {
+            Thread.onSpinWait();
+        }
     }
 
     private void loseQuorum() throws IOException, InterruptedException {
@@ -154,6 +200,9 @@ final class CrowdRun {
 
     private void judgeBystander(JsonObject state) {
         judge("bystander", state, setup.load().bystanderRefusals());
+        findings.add("least time left " + seconds(state.getLong("leastRemainingMillis")));
+        faultMillis.ifPresent(fault -> findings.add("first renewals after the fault " + state.getJsonArray("renewedMillis").stream()
+                .map(renewed -> (Long) renewed - fault).filter(since -> since > 0).limit(2).map(CrowdRun::seconds).toList()));
         long millis = state.getLong("longestMillis");
         long fromMillis = state.getLong("longestFromMillis");
         check(millis <= setup.load().bystanderWaitLimit().toMillis(), "bystander waited too long");

@@ -99,6 +99,13 @@ final class Processes implements AutoCloseable {
         running.remove("n" + i);
     }
 
+    void pause(int i, Duration time) throws IOException, InterruptedException {
+        member(i).signal("STOP");
+        Thread.sleep(time.toMillis());
+        member(i).signal("CONT");
+        awaitWhole();
+    }
+
     void awaitWhole() {
         TestCluster.awaitUntil("a whole cluster", TIMEOUT, () -> IntStream.range(0, 3)
                 .allMatch(i -> raft(i).getString("state", "").startsWith("whole")));
@@ -117,6 +124,14 @@ final class Processes implements AutoCloseable {
 
     /** Has these applications take a step side by side, and waits for them. */
     void take(String step, int leader, String... applications) throws IOException, InterruptedException {
+        begin(step, leader, applications);
+        for (String name : applications) {
+            named(name).awaitLine(("done " + step)::equals, STEP_TIMEOUT);
+        }
+    }
+
+    /** The same without the wait. */
+    void begin(String step, int leader, String... applications) throws IOException {
         String line = IntStream.rangeClosed(1, 3)
                 .mapToObj(i -> " " + ports.get(3 + (leader + i) % 3))
                 .collect(Collectors.joining("", step, "\n"));
@@ -124,13 +139,10 @@ final class Processes implements AutoCloseable {
             OutputStream in = named(name).process().getOutputStream();
             in.write(line.getBytes(StandardCharsets.UTF_8));
             in.flush();
-        }
-        for (String name : applications) {
-            named(name).awaitLine(("done " + step)::equals, STEP_TIMEOUT);
-        }
-    }
+}
+}
 
-    /** Returns the last state that an application printed. */
+/** Returns the last state that an application printed. */
     Optional<JsonObject> state(String application) {
         return Stream.ofNullable(running.get(application))
                 .flatMap(process -> process.out().stream())
@@ -174,7 +186,8 @@ final class Processes implements AutoCloseable {
         List<String> command = TestJvm.java();
         command.removeAll(TestJvm.tuning());
         command.addAll(List.of("-XX:+ExitOnOutOfMemoryError", "-cp", classPath(jar)));
-        command.addAll(Setup.words("jvm", " "));
+        command.addAll(setup.load().compilerFlags());
+command.addAll(Setup.words("jvm", " "));
         command.addAll(words);
         ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
         Map<String, String> environment = builder.environment();

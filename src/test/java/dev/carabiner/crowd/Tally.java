@@ -73,6 +73,11 @@ final class Tally {
         }
     }
 
+    /** Returns the time that is left to the held lease that ends first. */
+    Duration leastRemaining() {
+        return held.stream().map(Lease::remaining).min(Duration::compareTo).orElseThrow();
+    }
+
     JsonObject toJson() {
         return JsonObject.of("open", open.get(), "served", served.get(), "lost", lost.get())
                 .put("failures", new JsonObject(new TreeMap<String, Object>(failures)));
