@@ -21,6 +21,8 @@ import java.util.function.Supplier;
 final class MemberHealth {
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
 
+    /** After a failed check. Clients stay with a slow member only while it has a recent contact. */
+    private static final Duration RETRY_DELAY = Duration.ofMillis(500);
     /** Long enough for a change of leader between two checks. */
     private static final Duration CONTACT_TIMEOUT = Duration.ofSeconds(6);
 
@@ -54,7 +56,7 @@ final class MemberHealth {
         long now = ticker.nanoTime();
         ready = ready.after(finding.obstacles().isEmpty(), finding.othersWork(), now);
         reasonsNotReady = ready.reasonsNotReady(finding.obstacles(), now);
-        Timers.Timer unused = timers.within(CHECK_INTERVAL, () -> {
+        Timers.Timer unused = timers.within(finding.obstacles().isEmpty() ? CHECK_INTERVAL : RETRY_DELAY, () -> {
             if (!leaving.getAsBoolean()) {
                 find().onSuccess(next -> note(next, timers, leaving));
             }

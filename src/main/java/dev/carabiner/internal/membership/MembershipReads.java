@@ -55,7 +55,7 @@ final class MembershipReads {
     }
 
     /**
-     * Sends a read after this call. Fails with {@code unavailable} within the call timeout, and
+     * Sends a read after this call. Fails with {@code unavailable} within five call timeouts, and
      * with {@link RingDescriptorException} if this release cannot read the value.
      */
     Future<Reading> fresh() {
@@ -99,10 +99,8 @@ final class MembershipReads {
         sending = null;
         inFlight++;
         deadlines
-                .within(
-                        settings.callTimeout(),
-                        "read of the ring register",
-                        register.read().map(this::take))
+                .hedged(settings.callTimeout(), "read of the ring register", () -> register.read()
+                        .map(this::take))
                 .onComplete(outcome -> {
                     inFlight--;
                     if (outcome.succeeded()) {

@@ -13,7 +13,7 @@ import java.time.Duration;
  *     1
  * @param tick how often the register is read without a hint that it changed. A lost announcement
  *     costs this much
- * @param callTimeout how long a call to the register may take before its outcome counts as unknown
+ * @param callTimeout after how long the outcome of a write counts as unknown, and a read is repeated
  * @param joinGrace how long a registered member may be missing from the failure detector's list
  *     before it counts as gone, unless this member saw it alive before. Longer than the failure
  *     detector takes to notify all members of a new one

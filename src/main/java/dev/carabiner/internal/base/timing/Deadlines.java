@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Puts timeouts on calls that may never complete. A call ends with its response, at its deadline,
@@ -17,6 +18,9 @@ import java.util.Optional;
  * context of the timers.
  */
 public final class Deadlines {
+    /** How often {@link #hedged} sends a read. */
+    private static final int ATTEMPT_LIMIT = 5;
+
     private final Timers timers;
 
     // Owned by the context of the timers.
@@ -55,6 +59,27 @@ public final class Deadlines {
             }
         });
         return promise.future();
+    }
+
+    /**
+     * Sends a read, and another after each {@code interval} without an outcome, in case it was lost.
+     * The first outcome of any attempt counts, so a register that is merely slow still serves. That is
+     * safe because a read confirms what arrived before it was sent, and all are sent after this call.
+     * Fails as {@link #within} does after {@value #ATTEMPT_LIMIT} intervals.
+     */
+    public <T> Future<T> hedged(Duration interval, String what, Supplier<Future<T>> read) {
+        Promise<T> first = Promise.promise();
+        attempt(interval, read, first, ATTEMPT_LIMIT);
+        return within(interval.multipliedBy(ATTEMPT_LIMIT), what, first.future())
+                .onFailure(first::tryFail);
+    }
+
+    private <T> void attempt(Duration interval, Supplier<Future<T>> read, Promise<T> first, int left) {
+        read.get().onComplete(first::tryComplete, first::tryFail);
+        if (left > 1 && !first.future().isComplete()) {
+            Timers.Timer next = timers.after(interval, () -> attempt(interval, read, first, left - 1));
+            first.future().onComplete(outcome -> next.cancel());
+        }
     }
 
     /** Fails all pending calls, and all later ones, with this failure. */

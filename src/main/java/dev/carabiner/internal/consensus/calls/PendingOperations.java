@@ -19,6 +19,9 @@ import java.util.Optional;
  */
 public final class PendingOperations {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
+    /** How much longer a read waits if a connected leader has it. A new read would only queue behind it. */
+    private static final Duration LATE_READ_TIMEOUT = Duration.ofSeconds(3);
+
     private static final Duration RETRY_DELAY = Duration.ofMillis(20);
 
     private final Timers timers;
@@ -59,7 +62,7 @@ public final class PendingOperations {
         this.forwarder = forwarder;
     }
 
-    /** Sends an operation to the leader, with retries. Completes within two seconds. */
+    /** Sends an operation to the leader, with retries. Completes within two seconds, or a read within five. */
     public Future<OperationResult> begin(Operation operation) {
         return begin(new Call(operation, true));
     }
@@ -74,7 +77,7 @@ public final class PendingOperations {
         if (closed) {
             return Future.succeededFuture(new OperationResult.Refused(OperationResult.Reason.NO_LEADER));
         }
-        Timers.Timer timeout = timers.after(TIMEOUT, () -> giveUp(call));
+        Timers.Timer timeout = timers.after(TIMEOUT, () -> onTimeout(call));
         send(call);
         return call.promise.future().onComplete(done -> timeout.cancel());
     }
@@ -150,6 +153,15 @@ public final class PendingOperations {
         List<Call> again = new ArrayList<>(awaitingRetry);
         awaitingRetry.clear();
         again.stream().filter(call -> !call.promise.future().isComplete()).forEach(this::send);
+    }
+
+    private void onTimeout(Call call) {
+        if (call.operation.onlyReads() && call.sentTo.isPresent()) {
+            Timers.Timer late = timers.after(LATE_READ_TIMEOUT, () -> giveUp(call));
+            call.promise.future().onComplete(done -> late.cancel());
+        } else {
+            giveUp(call);
+        }
     }
 
     private void giveUp(Call call) {

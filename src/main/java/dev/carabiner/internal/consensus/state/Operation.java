@@ -40,11 +40,6 @@ public sealed interface Operation {
         public static boolean matched(OperationResult.Applied result, int part) {
             return result.value().orElseThrow().getByte(part) == 1;
         }
-
-        @Override
-        public boolean isRetryable() {
-            return onlyReads;
-        }
     }
 
     /**
@@ -122,6 +117,10 @@ public sealed interface Operation {
 
     /** Whether the operation is safe to retry when its result is unknown. */
     default boolean isRetryable() {
-        return this instanceof Read || this instanceof Count;
+        return onlyReads() || this instanceof Count;
+    }
+
+    default boolean onlyReads() {
+        return this instanceof Read;
     }
 }

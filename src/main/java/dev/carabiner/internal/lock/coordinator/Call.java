@@ -180,7 +180,7 @@ public final class Call {
         lastSentNanos = now;
         sends++;
         LockCommand command = plan.command().apply(attempt);
-        probe = command instanceof LockCommand.RenewalOrRelease ? route.leaseCommands : route.otherCommands;
+        probe = route.probeOf(command);
         route.outbox.send(owner, new Commands.ShardCommand(target().shard(), command, request));
     }
 

@@ -2,6 +2,7 @@ package dev.carabiner.internal.lock.coordinator;
 
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.Shards;
+import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.ports.RingView;
 import dev.carabiner.internal.ports.SharedRing;
 import java.time.Duration;
@@ -17,8 +18,9 @@ final class ShardRoute {
     final SharedRing ring;
     final CommandOutbox outbox;
 
-    // An owner lets renewals and releases pass other commands, so each kind has its own order.
-    final LossProbe leaseCommands = new LossProbe();
+    // An owner lets renewals pass releases, and both pass other commands. So each kind has its own order.
+    private final LossProbe renewals = new LossProbe();
+    private final LossProbe releases = new LossProbe();
     final LossProbe otherCommands = new LossProbe();
 
     private final int shard;
@@ -56,13 +58,21 @@ final class ShardRoute {
                         && ports.ticker().nanoTime() - silentSinceNanos.getAsLong() >= time.toNanos());
     }
 
+    LossProbe probeOf(LockCommand command) {
+        if (command instanceof LockCommand.Renewal) {
+            return renewals;
+        }
+        return command instanceof LockCommand.RenewalOrRelease ? releases : otherCommands;
+    }
+
     boolean hasOverdueAttempts() {
-        return leaseCommands.hasOverdue() || otherCommands.hasOverdue();
+        return renewals.hasOverdue() || releases.hasOverdue() || otherCommands.hasOverdue();
     }
 
     /** Retries the attempts that are known to be lost, in the order in which they were sent. */
     void retryLostAttempts() {
-        Map<Long, Runnable> lost = new TreeMap<>(leaseCommands.lost());
+        Map<Long, Runnable> lost = new TreeMap<>(renewals.lost());
+        lost.putAll(releases.lost());
         lost.putAll(otherCommands.lost());
         lost.values().forEach(Runnable::run);
     }

@@ -132,7 +132,7 @@ final class Commit {
     }
 
     private void resolve() {
-        context.withTimeout(register.read()).onComplete(read -> {
+        context.read(register).onComplete(read -> {
             if (isResolved()) {
                 return;
             }

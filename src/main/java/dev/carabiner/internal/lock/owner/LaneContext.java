@@ -14,6 +14,7 @@ import dev.carabiner.internal.lock.rules.SoftMemory;
 import dev.carabiner.internal.lock.rules.TombstoneMemory;
 import dev.carabiner.internal.lock.rules.WaitMemory;
 import dev.carabiner.internal.ports.Distances;
+import dev.carabiner.internal.ports.Register;
 import dev.carabiner.internal.ports.RingView;
 import dev.carabiner.internal.ports.SharedRing;
 import dev.carabiner.internal.ports.Ticker;
@@ -103,10 +104,18 @@ public final class LaneContext {
         return timers;
     }
 
-    /** Returns the result of a call of the register, but fails if the call takes too long. */
-    <T> Future<T> withTimeout(Future<T> call) {
-        return deadlines.within(
-                Commit.REGISTER_TIMEOUT.plus(distances.get().commit().multipliedBy(2)), "register of a shard", call);
+    /** Returns the result of a write, but fails if it takes too long. */
+    Future<Boolean> withTimeout(Future<Boolean> write) {
+        return deadlines.within(registerTimeout(), "write of a shard", write);
+    }
+
+    /** Returns a value that the register has at some moment after this call, even if it responds late. */
+    Future<@Nullable Buffer> read(Register register) {
+        return deadlines.hedged(registerTimeout(), "read of a shard", register::read);
+    }
+
+    private Duration registerTimeout() {
+        return Commit.REGISTER_TIMEOUT.plus(distances.get().commit().multipliedBy(2));
     }
 
     Distances distances() {

@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -33,8 +34,11 @@ final class LaneInbox {
     /** The number of waits in a reclaim that cost as much work as one command. */
     private static final int WAITS_PER_COMMAND = 4;
 
-    /** The age by which the coordinator has given up on a command, unless it is a wait. */
+    /** The age by which the coordinator has given up on a command other than a wait, or has repeated it. */
     private static final Duration STALE_TIMEOUT = Duration.ofSeconds(4);
+
+    /** How many commands other than renewals and reclaims the first batch of a new owner takes. */
+    private static final int FIRST_BATCH_LIMIT = 4;
 
     private final Watermarks watermarks;
     private final InboxMemory memory;
@@ -47,6 +51,8 @@ final class LaneInbox {
     private int weight;
     private int reclaims;
     private long sweptNanos;
+    /** How many such commands the next batch takes; empty once the slow start is over. */
+    private OptionalInt slowStart = OptionalInt.empty();
 
     /** Identifies a command and the later copies that can replace it. */
     private sealed interface RetryKey {}
@@ -186,25 +192,51 @@ final class LaneInbox {
     }
 
     /**
+     * Begins with small batches, and doubles them until the inbox is empty. Renewals have waited
+     * through the failover, and their replies would also wait for the work of all else in their batch.
+     */
+    void startSlowly() {
+        slowStart = OptionalInt.of(FIRST_BATCH_LIMIT);
+    }
+
+    /**
      * Removes the next batch, in the order of arrival. If not all commands fit, the commands other
      * than renewals and releases get half of the batch.
      */
     List<LockCommand> next(int limit) {
+        if (slowStart.isEmpty()) {
+            return take(
+                    limit,
+                    LockCommand.RenewalOrRelease.class::isInstance,
+                    weight <= limit ? limit : Math.max(1, limit / 2));
+        }
+        // Reclaims pass too: until they are in, each acquire has to queue, which triples its cost.
+        int others = slowStart.getAsInt();
+        List<LockCommand> batch = take(
+                limit,
+                command -> command instanceof LockCommand.Renewal || command instanceof LockCommand.Reclaim,
+                others);
+        slowStart = slots.isEmpty() || 2 * others >= limit ? OptionalInt.empty() : OptionalInt.of(2 * others);
+        return batch;
+    }
+
+    private List<LockCommand> take(int limit, Predicate<LockCommand> isUrgent, int limitOfOthers) {
         List<LockCommand> batch = new ArrayList<>();
         ArrayDeque<Slot> passed = new ArrayDeque<>();
         Set<LeaseKey> passedKeys = new HashSet<>();
         int room = limit;
-        int roomOfOthers = weight <= limit ? limit : Math.max(1, limit / 2);
+        int roomOfOthers = limitOfOthers;
         while (!slots.isEmpty() && room > 0) {
             Slot slot = slots.remove();
             LockCommand command = slot.command;
             if (isClosed(command)) {
                 forget(slot);
-            } else if (roomOfOthers > 0 || mayPass(command, passedKeys)) {
+            } else if (roomOfOthers > 0
+                    || (isUrgent.test(command) && Collections.disjoint(passedKeys, keysOf(command)))) {
                 forget(slot);
                 batch.add(command);
                 room -= weightOf(command);
-                roomOfOthers -= command instanceof LockCommand.RenewalOrRelease ? 0 : weightOf(command);
+                roomOfOthers -= isUrgent.test(command) ? 0 : weightOf(command);
             } else {
                 passed.push(slot);
                 passedKeys.addAll(keysOf(command));
@@ -212,11 +244,6 @@ final class LaneInbox {
         }
         passed.forEach(slots::addFirst);
         return batch;
-    }
-
-    private static boolean mayPass(LockCommand command, Set<LeaseKey> passedKeys) {
-        return command instanceof LockCommand.RenewalOrRelease renewalOrRelease
-                && Collections.disjoint(passedKeys, renewalOrRelease.leases());
     }
 
     /** A reclaim needs no order: a command that ends one of its waits leaves a tombstone. */

@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  * id. It retries until the claim is committed, or the ring names another member.
  *
  * <p>Each read is a round trip to a quorum. So both reads travel together, and the leader, which
- * has the shard's value already, reads only the ring, while the handover runs.
+ * has the shard's value already, reads only the ring, while the handover runs. If a new ring lacks
+ * the owner, the leader reads nothing: its write fails if any other member has claimed the shard.
  */
 final class ShardClaim {
     /**
@@ -94,7 +95,7 @@ final class ShardClaim {
     /**
      * Starts the claim. Empty if the ring names another owner; never fails.
      *
-     * @param ringIsNew whether the ring has just arrived, and so justifies a request for a handover
+     * @param ringIsNew whether the ring has just arrived, so that the leader may act on it
      */
     Future<Optional<ShardLane.Serving>> run(boolean ringIsNew) {
         ifReadable(() -> register.peek().filter(known -> ringIsNew).flatMap(ShardStateCodec::ownerEpochOf), owner -> {
@@ -102,6 +103,9 @@ final class ShardClaim {
                     && isAnother(owner.get().owner(), context.ring().view())) {
                 refreshRing();
                 requestHandover(owner.get());
+            } else if (owner.isPresent() && !owner.get().owner().equals(context.memberId())) {
+                ringReadNanos = context.nowNanos();
+                claim(register.peek().orElseThrow());
             } else {
                 readRing();
             }
@@ -145,7 +149,7 @@ final class ShardClaim {
             return;
         }
         refreshRing();
-        Future<@Nullable Buffer> value = context.withTimeout(register.read());
+        Future<@Nullable Buffer> value = context.read(register);
         ringRead.onComplete(view -> {
             if (view.failed()) {
                 later(this::readRing);

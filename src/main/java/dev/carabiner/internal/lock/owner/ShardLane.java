@@ -131,6 +131,7 @@ public final class ShardLane {
             if (outcome.isPresent()) {
                 Serving claimed = outcome.get();
                 serving = claimed;
+                inbox.startSlowly();
                 handoverInbox.clear();
                 LOG.log(
                         Level.DEBUG,
@@ -384,7 +385,7 @@ public final class ShardLane {
     private void verifyByRead(Serving current, LockStep step) {
         busy = true;
         cancelStepTimer();
-        context.groupCommit().track(context.withTimeout(register.read())).onComplete(read -> {
+        context.groupCommit().track(context.read(register)).onComplete(read -> {
             if (read.failed()) {
                 stepTimer = Optional.of(context.timers().after(Commit.RETRY_DELAY, () -> verifyByRead(current, step)));
                 return;

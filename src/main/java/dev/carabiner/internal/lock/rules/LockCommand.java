@@ -30,6 +30,9 @@ public sealed interface LockCommand {
         List<LeaseKey> leases();
     }
 
+    /** Extends leases that their holders already have. */
+    sealed interface Renewal extends RenewalOrRelease {}
+
     /** A renewal or release that concerns a single lease. */
     sealed interface OfLease extends RenewalOrRelease {
         LeaseKey key();
@@ -111,7 +114,7 @@ public sealed interface LockCommand {
      */
     record Renew(
             AttemptId origin, LeaseKey key, Optional<FencingToken> token, OptionalLong ttlMillis, Principal principal)
-            implements OfLease {
+            implements OfLease, Renewal {
 
         @Override
         public <R> R match(Cases<R> cases) {
@@ -120,7 +123,7 @@ public sealed interface LockCommand {
     }
 
     /** Renews several leases of the shard, each as {@link Renew} would. Needs format 5. */
-    record RenewAll(AttemptId origin, List<GrantId> grants, Principal principal) implements RenewalOrRelease {
+    record RenewAll(AttemptId origin, List<GrantId> grants, Principal principal) implements Renewal {
         public RenewAll {
             grants = List.copyOf(grants);
         }
