@@ -181,8 +181,8 @@ final class AcquireBacklog {
 
     private void resizeWindow(int acquires) {
         window.resize(acquires);
-        // Renewals keep their room until the acquires of a larger window have ended.
-        router.makeRoomFor(Math.max(Math.max(acquires, initialSize), window.inFlight()));
+        // Releases keep their room until the acquires of a larger window have ended.
+        router.makeRoomFor(Math.max(window.pool(), window.inFlight()));
     }
 
     /** Admits an acquire although the window is full, and first those ahead of it for its lock. */

@@ -10,8 +10,10 @@ import dev.carabiner.internal.ports.RingView;
 import dev.carabiner.internal.ports.SharedRing;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -39,7 +41,11 @@ public final class LockRouter {
 
     // Owned by the coordination context.
     private final Window window;
-    private final Set<Call> inFlight = new LinkedHashSet<>();
+    /** Takes renewals while the window is full, so that releases cannot keep them waiting. */
+    private final Window reserve;
+    /** The calls in flight, each with the window that it takes room in. */
+    private final Map<Call, Window> inFlight = new LinkedHashMap<>();
+
     private final List<UnsentCalls> unsent = new ArrayList<>();
     /** The shards that may have a call to start or to retry at the next flush. */
     private final Set<Integer> ready = new LinkedHashSet<>();
@@ -54,6 +60,7 @@ public final class LockRouter {
         this.backlogSize = backlogSize;
         this.outbox = new CommandOutbox(ports, ring, sender, this::startReadyCalls);
         this.window = new Window(WINDOW_FACTOR * settings.limits().window(), settings.shards());
+        this.reserve = new Window(settings.limits().window(), settings.shards());
         for (int shard = 0; shard < settings.shards(); shard++) {
             routes.add(new ShardRoute(shard, ports, ring, outbox));
             unsent.add(new UnsentCalls());
@@ -90,6 +97,9 @@ public final class LockRouter {
         } else {
             unsent.get(shard).add(call);
             call.awaitAdmission();
+            if (mayStartNext(shard)) {
+                startSoon(shard);
+            }
         }
         return call;
     }
@@ -112,14 +122,14 @@ public final class LockRouter {
 
     /** Redirects the calls whose shard has a new owner. */
     public void ringChanged(RingView view) {
-        for (Call call : new ArrayList<>(inFlight)) {
+        for (Call call : new ArrayList<>(inFlight.keySet())) {
             Shards.owner(view, call.target().shard()).ifPresent(owner -> call.onOwner(owner.id()));
         }
     }
 
     /** Retries the calls whose attempt or reply may have been lost with the connection. */
     public void connectionClosed(String member) {
-        new ArrayList<>(inFlight).forEach(call -> call.onConnectionClosed(member));
+        new ArrayList<>(inFlight.keySet()).forEach(call -> call.onConnectionClosed(member));
     }
 
     /** Fails all calls, and every later one too, because the timers of this member are stopping. */
@@ -130,7 +140,7 @@ public final class LockRouter {
                 calls.take().fail();
             }
         }
-        new ArrayList<>(inFlight).forEach(Call::fail);
+        new ArrayList<>(inFlight.keySet()).forEach(Call::fail);
     }
 
     Optional<String> ownerOf(int shard) {
@@ -152,24 +162,30 @@ public final class LockRouter {
     }
 
     private void start(Call call) {
-        inFlight.add(call);
-        window.enter(call.target().shard(), call.target().weight());
+        Window room = window.hasRoom(call.target().shard()) ? window : reserve;
+        inFlight.put(call, room);
+        room.enter(call.target().shard(), call.target().weight());
         call.attempt();
     }
 
     private void onEnd(Call call) {
         int shard = call.target().shard();
         count(call.target(), -1);
-        if (!inFlight.remove(call)) {
+        Window room = inFlight.remove(call);
+        if (room == null) {
             unsent.get(shard).remove(call);
             return;
         }
-        window.leave(shard, call.target().weight());
-        // The next call starts at the flush, because the caller may be in the middle of a change.
+        room.leave(shard, call.target().weight());
         if (!unsent.get(shard).isEmpty() || routes.get(shard).hasOverdueAttempts()) {
-            ready.add(shard);
-            outbox.flushSoon();
+            startSoon(shard);
         }
+    }
+
+    /** The next call starts at the flush, because the caller may be in the middle of a change. */
+    private void startSoon(int shard) {
+        ready.add(shard);
+        outbox.flushSoon();
     }
 
     private void startReadyCalls() {
@@ -177,10 +193,15 @@ public final class LockRouter {
             int shard = ready.iterator().next();
             ready.remove(shard);
             routes.get(shard).retryLostAttempts();
-            while (!unsent.get(shard).isEmpty() && window.hasRoom(shard)) {
+            while (mayStartNext(shard)) {
                 start(unsent.get(shard).take());
             }
         }
+    }
+
+    private boolean mayStartNext(int shard) {
+        UnsentCalls calls = unsent.get(shard);
+        return window.hasRoom(shard) ? !calls.isEmpty() : calls.hasRenewals() && reserve.hasRoom(shard);
     }
 
     private void count(CallTarget target, int sign) {

@@ -74,6 +74,11 @@ final class UnsentCalls {
         return renewals.isEmpty() && releases.isEmpty() && acquires.isEmpty();
     }
 
+    /** Whether the next call is a renewal, or one that a renewal takes along. */
+    boolean hasRenewals() {
+        return !renewals.isEmpty();
+    }
+
     /** Removes the next call; there must be one. */
     Call take() {
         Call next = renewals.isEmpty()
