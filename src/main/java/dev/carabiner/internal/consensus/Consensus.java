@@ -396,6 +396,9 @@ public final class Consensus {
             seat.ifPresent(ownSeat -> ownSeat.onLeaderGone(from));
         }
         if (fromVoter && isLeader()) {
+            if (!announcement.leader().equals(self)) {
+                seat.orElseThrow().onStrayFollower(from);
+            }
             leaderChanges.onAnnouncement(seat.orElseThrow(), from, announcement, now);
         } else if (fromVoter && seat.isEmpty() && !announcement.leader().isEmpty()) {
             announcedLeader = Optional.of(announcement.leader());

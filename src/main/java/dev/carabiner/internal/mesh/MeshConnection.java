@@ -13,6 +13,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,9 @@ final class MeshConnection {
      * the coordinator and the consensus, and their messages should share one system call.
      */
     private static final int FLUSH_ROUNDS = 5;
+
+    /** For how long it yields. On a busy or starved loop, each round can take hundreds of milliseconds. */
+    private static final long FLUSH_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
     /** The traffic that frames of each kind carry. */
     private static final @Nullable Traffic[] TRAFFIC = new Traffic[Frames.MORE];
@@ -69,6 +73,10 @@ final class MeshConnection {
     private Optional<Buffer> heartbeat = Optional.empty();
 
     private boolean flushing;
+    private long flushDueNanos;
+    /** Whether the last write had to yield for too long. Heartbeats and Raft then do not yield at all. */
+    private boolean flushWasLate;
+
     private boolean writing;
     private int inFlightBytes;
     private long reads;
@@ -314,18 +322,27 @@ final class MeshConnection {
         if (!queue.add(traffic, message)) {
             return false;
         }
-        flushSoon();
+        flushSoon(traffic);
         return true;
     }
 
-    private void flushSoon() {
+    private void flushSoon(Traffic urgency) {
         if (!flushing) {
             flushing = true;
-            Contexts.afterPendingTasks(context, FLUSH_ROUNDS, () -> {
+            flushDueNanos = System.nanoTime() + FLUSH_DELAY_NANOS;
+            Contexts.afterPendingTasks(context, FLUSH_ROUNDS, this::isFlushLate, () -> {
                 flushing = false;
+                flushWasLate = isFlushLate();
                 flush();
             });
         }
+        if (urgency == Traffic.CONSENSUS && (flushWasLate || isFlushLate())) {
+            flush();
+        }
+    }
+
+    private boolean isFlushLate() {
+        return System.nanoTime() - flushDueNanos > 0;
     }
 
     private void flush() {
@@ -372,7 +389,7 @@ final class MeshConnection {
         if (isOpen()) {
             heartbeat = Optional.of(
                     Frames.of(Frames.HEARTBEAT, Buffer.buffer(Long.BYTES).appendLong(stallNanos)));
-            flushSoon();
+            flushSoon(Traffic.CONSENSUS);
         }
         return silentNanos;
     }

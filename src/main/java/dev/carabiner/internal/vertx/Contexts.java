@@ -14,6 +14,7 @@ import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.spi.cluster.ClusterManager;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -132,13 +133,15 @@ public final class Contexts {
      * they add. The caller must be on its thread.
      *
      * @param rounds how often the task lets others go first, so that a busy loop runs it too
+     * @param isLate ends these rounds early
      */
-    public static void afterPendingTasks(Context context, int rounds, Runnable task) {
+    public static void afterPendingTasks(Context context, int rounds, BooleanSupplier isLate, Runnable task) {
         context.runOnContext(now -> {
             if (rounds > 0
                     && of(context).nettyEventLoop() instanceof SingleThreadEventExecutor loop
-                    && loop.pendingTasks() > 0) {
-                afterPendingTasks(context, rounds - 1, task);
+                    && loop.pendingTasks() > 0
+                    && !isLate.getAsBoolean()) {
+                afterPendingTasks(context, rounds - 1, isLate, task);
             } else {
                 task.run();
             }

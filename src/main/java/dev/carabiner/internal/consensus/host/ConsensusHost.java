@@ -67,6 +67,9 @@ final class ConsensusHost {
     /** The members that Hazelcast lists and this one cannot reach, while it has no leader. */
     private List<HazelcastMember> unreachable = List.of();
 
+    /** The last other member that led, until it follows this one. */
+    private Optional<String> predecessor = Optional.empty();
+
     private boolean probing;
     private boolean idle;
     private boolean closed;
@@ -164,6 +167,7 @@ final class ConsensusHost {
         Optional<String> disk = member.directory().flatMap(DirectoryAccess::failure);
         boolean newLeader = !now.leader().equals(status.leader());
         JoinList listed = bootstrap.joinList();
+        stopAwaitingPredecessor(now);
         Set<String> aliveNow = detector.alive();
         List<HazelcastMember> awaited = now.leader().isEmpty() ? hazelcast.unreachable() : List.of();
         statusLog.awaits(awaited, environment.ticker().nanoTime());
@@ -206,6 +210,16 @@ final class ConsensusHost {
                 || before.actsForLeader() != view.actsForLeader()
                 || otherMembers) {
             listeners.forEach(Runnable::run);
+        }
+    }
+
+    /** A majority has already waited for a leader that was voted out, and its shards serve nobody meanwhile. */
+    private void stopAwaitingPredecessor(ConsensusStatus now) {
+        if (consensus().isLeader()) {
+            predecessor = predecessor.filter(id -> !view.isFollowedBy(id));
+            predecessor.ifPresent(detector::stopAwaiting);
+        } else {
+            predecessor = now.leader().flatMap(this::processOf).or(() -> predecessor);
         }
     }
 

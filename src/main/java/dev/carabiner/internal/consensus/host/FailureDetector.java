@@ -92,6 +92,11 @@ final class FailureDetector {
         return Stream.concat(Stream.of(ownId), others).collect(Collectors.toUnmodifiableSet());
     }
 
+    /** Gives a member no time to reconnect, if it is disconnected now. */
+    void stopAwaiting(String id) {
+        seenNanos.keySet().removeIf(seen -> seen.id().equals(id));
+    }
+
     /** Whether there is so much evidence of an end. Dials in the background, so the first call returns false. */
     boolean hasEnded(Incarnation incarnation, Evidence needed) {
         dialIfDue(incarnation, needed);

@@ -165,6 +165,17 @@ final class Replication {
         }
     }
 
+    /**
+     * Repeats the last append if MicroRaft is late with that. It counts its backoff in short timers,
+     * and on a busy loop each takes a whole iteration, which adds up to seconds.
+     */
+    void repeatIfLate(String to) {
+        Follower follower = followers.get(to);
+        if (follower != null && ticker.nanoTime() - follower.appendedNanos > Seat.ELECTION_TIMEOUT.toNanos()) {
+            offer(to, follower.append);
+        }
+    }
+
     private static boolean isCommitIndexOnly(AppendEntriesRequest append) {
         // Followers wait for the commit of a generation's first entries, so that is never delayed.
         return append.getLogEntries().isEmpty()

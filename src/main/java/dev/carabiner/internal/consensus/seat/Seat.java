@@ -341,6 +341,13 @@ public final class Seat {
         }
     }
 
+    /** Handles a voter that does not know that this seat leads, as after a pause. */
+    public void onStrayFollower(String voter) {
+        if (!ended && isLeader()) {
+            replication.repeatIfLate(voter);
+        }
+    }
+
     private void tick() {
         if (ended) {
             return;
