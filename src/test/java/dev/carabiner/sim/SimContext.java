@@ -32,8 +32,6 @@ public final class SimContext implements Timers, Ticker {
     private Duration wallOffset = Duration.ZERO;
     private long taskNanos;
     private long workedNanos;
-    private long otherThreadsNanos;
-    private long compilationNanos;
     private Supplier<Duration> throttle = () -> Duration.ZERO;
     private long sliceEndNanos;
     private long busyUntilNanos;
@@ -115,22 +113,6 @@ public final class SimContext implements Timers, Ticker {
     @Override
     public OptionalLong processorNanos() {
         return OptionalLong.of(workedNanos);
-    }
-
-    @Override
-    public OptionalLong jvmProcessorNanos() {
-        return OptionalLong.of(workedNanos + otherThreadsNanos);
-    }
-
-    @Override
-    public OptionalLong compilationNanos() {
-        return OptionalLong.of(compilationNanos);
-    }
-
-    /** Counts the processor time of other threads, and the elapsed time of their compilations. */
-    public void workBeside(Duration processor, Duration compiling) {
-        otherThreadsNanos += processor.toNanos();
-        compilationNanos += compiling.toNanos();
     }
 
     /** Shifts the wall clock by this offset from now on. */

@@ -193,10 +193,7 @@ public final class Contenders {
     Occasion.Starvation starvation(Generation present) {
         Duration uptime = age();
         return new Occasion.Starvation(
-                health.isBusyCompiling(),
-                allGaveWayAt.map(uptime::minus),
-                present.members().anyMatch(this::gaveWayStarved),
-                uptime);
+                allGaveWayAt.map(uptime::minus), present.members().anyMatch(this::gaveWayStarved), uptime);
     }
 
     void onGaveWay() {

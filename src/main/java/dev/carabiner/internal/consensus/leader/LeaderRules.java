@@ -104,9 +104,6 @@ final class LeaderRules implements Occasion.Cases<LeaderDecision> {
     }
 
     private static Optional<Reason> reasonToStay(Starvation starvation) {
-        if (starvation.compiling()) {
-            return Optional.of(Reason.COMPILING);
-        }
         if (isWithin(starvation.sinceAllGaveWay(), STAY_PERIOD)) {
             return Optional.of(Reason.ALL_STARVED);
         }
