@@ -1,11 +1,11 @@
 package dev.carabiner.crowd;
 
-import java.util.ArrayList;
 import dev.carabiner.LockOptions;
 import dev.carabiner.Locks;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +49,7 @@ final class Bystander implements Application {
             }
             case "probe" -> timer = vertx.setPeriodic(50, tick -> probe(connected.orElseThrow()));
             case "renew" -> tally.awaitRenewals(TTL);
-case "settle" -> {
+            case "settle" -> {
                 tally.awaitRenewals(TTL);
                 vertx.cancelTimer(timer);
                 Application.awaitUntil(
@@ -62,11 +62,15 @@ case "settle" -> {
     @Override
     public synchronized JsonObject state() {
         openSinceNanos.values().forEach(this::waitedSince);
-        return tally.toJson().put("longestMillis", longestMillis).put("longestFromMillis", longestFromMillis).put("leastRemainingMillis", leastRemainingMillis).put("renewedMillis", List.copyOf(renewedMillis));
+        return tally.toJson()
+                .put("longestMillis", longestMillis)
+                .put("longestFromMillis", longestFromMillis)
+                .put("leastRemainingMillis", leastRemainingMillis)
+                .put("renewedMillis", List.copyOf(renewedMillis));
     }
 
     private synchronized void probe(Locks locks) {
-watchRenewals();
+        watchRenewals();
         String name = "bystander-free-" + probes++;
         long startNanos = System.nanoTime();
         openSinceNanos.put(name, startNanos);

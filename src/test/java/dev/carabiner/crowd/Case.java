@@ -1,7 +1,7 @@
 package dev.carabiner.crowd;
 
-import java.util.List;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -77,7 +77,8 @@ enum Case {
     Map<String, String> environment() {
         return switch (this) {
             case READERS -> Map.of("CARABINER_LOCKS_MEMORY", "128MiB");
-            case RATE_BURST, RATE_BURST_OLD_CLIENT, RATE_SIGTERM, BURST_PAUSE, BURST_KILL, BURST_SIGTERM -> Map.of("CARABINER_LIMITS_RATE", "1000");
+            case RATE_BURST, RATE_BURST_OLD_CLIENT, RATE_SIGTERM, BURST_PAUSE, BURST_KILL, BURST_SIGTERM ->
+                Map.of("CARABINER_LIMITS_RATE", "1000");
             default -> Map.of();
         };
     }
@@ -97,10 +98,11 @@ enum Case {
     }
 
     Duration bystanderWaitLimit() {
-        return Duration.ofSeconds(switch (this) {
-            case HELD_PAUSE -> 5;
-            case BURST_PAUSE, BURST_KILL, BURST_SIGTERM, ROLLING_RESTART -> 10;
-            default -> 3;
-        });
+        return Duration.ofSeconds(
+                switch (this) {
+                    case HELD_PAUSE -> 5;
+                    case BURST_PAUSE, BURST_KILL, BURST_SIGTERM, ROLLING_RESTART -> 10;
+                    default -> 3;
+                });
     }
 }

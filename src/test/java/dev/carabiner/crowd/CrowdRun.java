@@ -1,7 +1,5 @@
 package dev.carabiner.crowd;
 
-import java.util.stream.Stream;
-import java.util.OptionalLong;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,9 +11,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Runs one case once, and judges it. */
 final class CrowdRun {
@@ -28,13 +28,13 @@ final class CrowdRun {
 
     private static final int BUSY_THREADS = 8;
 
-private final Setup setup;
+    private final Setup setup;
     private final Processes processes;
     private final List<String> faults = new ArrayList<>();
     private final List<String> findings = new ArrayList<>();
     private final NavigableMap<Long, String> phasesByMillis = new TreeMap<>();
     private OptionalLong faultMillis = OptionalLong.empty();
-private int leader;
+    private int leader;
 
     CrowdRun(Setup setup) {
         this.setup = setup;
@@ -86,7 +86,8 @@ private int leader;
             case BURST_KILL -> burstThrough("KILL");
             case BURST_SIGTERM -> burstThrough("TERM");
             case ROLLING_RESTART -> holdThroughRestarts();
-            default -> { take("burst", "crowd");
+            default -> {
+                take("burst", "crowd");
                 processes.take("finish", leader, "crowd");
             }
         }
@@ -105,11 +106,13 @@ private int leader;
     }
 
     private void burstThrough(String signal) throws IOException, InterruptedException {
-        int victim = processes.awaitLeader();
+
         processes.take("renew", leader, "bystander"); // The next renewals are due in 3.3 s.
         begin("burst");
         processes.begin("burst", leader, "crowd");
-        Thread.sleep(3_000);
+        long dueMillis = System.currentTimeMillis() + 3_000;
+        int victim = processes.awaitLeader();
+        Thread.sleep(Math.max(0, dueMillis - System.currentTimeMillis()));
         strike(victim, signal, Duration.ofMillis(2_500));
         take("finish", "crowd");
     }
@@ -118,7 +121,8 @@ private int leader;
     private void strike(int victim, String signal, Duration pause) throws IOException, InterruptedException {
         begin("fault");
         faultMillis = OptionalLong.of(phasesByMillis.lastKey());
-        findings.add("SIG%s to n%d at %s, bystander began at n%d".formatted(signal, victim, Instant.now(), (leader + 1) % 3));
+        findings.add("SIG%s to n%d at %s, bystander began at n%d"
+                .formatted(signal, victim, Instant.now(), (leader + 1) % 3));
         if (signal.equals("STOP")) {
             processes.pause(victim, pause);
         } else {
@@ -131,7 +135,9 @@ private int leader;
         take("hold", "crowd");
         begin("rest");
         Setup.sustain(REST);
-        List<Thread> busy = Stream.generate(() -> new Thread(CrowdRun::spin)).limit(BUSY_THREADS).toList();
+        List<Thread> busy = Stream.generate(() -> new Thread(CrowdRun::spin))
+                .limit(BUSY_THREADS)
+                .toList();
         busy.forEach(Thread::start);
         try {
             for (int i = 0; i < 3; i++) {
@@ -201,8 +207,13 @@ private int leader;
     private void judgeBystander(JsonObject state) {
         judge("bystander", state, setup.load().bystanderRefusals());
         findings.add("least time left " + seconds(state.getLong("leastRemainingMillis")));
-        faultMillis.ifPresent(fault -> findings.add("first renewals after the fault " + state.getJsonArray("renewedMillis").stream()
-                .map(renewed -> (Long) renewed - fault).filter(since -> since > 0).limit(2).map(CrowdRun::seconds).toList()));
+        faultMillis.ifPresent(fault -> findings.add("first renewals after the fault "
+                + state.getJsonArray("renewedMillis").stream()
+                        .map(renewed -> (Long) renewed - fault)
+                        .filter(since -> since > 0)
+                        .limit(2)
+                        .map(CrowdRun::seconds)
+                        .toList()));
         long millis = state.getLong("longestMillis");
         long fromMillis = state.getLong("longestFromMillis");
         check(millis <= setup.load().bystanderWaitLimit().toMillis(), "bystander waited too long");

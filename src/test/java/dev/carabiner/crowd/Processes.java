@@ -139,10 +139,10 @@ final class Processes implements AutoCloseable {
             OutputStream in = named(name).process().getOutputStream();
             in.write(line.getBytes(StandardCharsets.UTF_8));
             in.flush();
-}
-}
+        }
+    }
 
-/** Returns the last state that an application printed. */
+    /** Returns the last state that an application printed. */
     Optional<JsonObject> state(String application) {
         return Stream.ofNullable(running.get(application))
                 .flatMap(process -> process.out().stream())
@@ -187,7 +187,7 @@ final class Processes implements AutoCloseable {
         command.removeAll(TestJvm.tuning());
         command.addAll(List.of("-XX:+ExitOnOutOfMemoryError", "-cp", classPath(jar)));
         command.addAll(setup.load().compilerFlags());
-command.addAll(Setup.words("jvm", " "));
+        command.addAll(Setup.words("jvm", " "));
         command.addAll(words);
         ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
         Map<String, String> environment = builder.environment();
