@@ -2,9 +2,10 @@
 
 import { badRequest, CarabinerError, unavailable } from './base.js';
 import { AT_MOST_ONCE, DrainingCalls } from './draining.js';
+import { FailoverPolicy, hasTimedOut, RENEW_TIMEOUT } from './failover.js';
 import { exactly, parseWithBigInts, unmarkNumbers } from './json.js';
 import { CredentialRefusals } from './refusals.js';
-import { SendWindow, UNREAD_LIMIT } from './window.js';
+import { SendWindow } from './window.js';
 
 const SUBPROTOCOL = 'carabiner.v1';
 /** Offered beside it, to get the event `leaving`. */
@@ -21,8 +22,6 @@ const PING_INTERVAL = 2_000;
 const ANSWER_DELAY = 500;
 /** How long a member may take to answer a ping before the client leaves it. */
 const PONG_TIMEOUT = 2_000;
-/** How long after the end of its wait a request may be unanswered before the client leaves the member. */
-const ANSWER_TIMEOUT = 4_000;
 /** How long after the end of its wait a request may be unanswered by all members. */
 const GIVE_UP_TIMEOUT = 10_000;
 /** The same for an acquire while there is no connection: time enough to move to another member. */
@@ -71,12 +70,10 @@ export class Link {
   /** That of the present socket, while it is up. */
   #window = null;
   #heardAt = 0;
-  /** When a member last granted, renewed or released a lease. */
-  #servedAt = -Infinity;
   #pingedAt = null;
   #openedAt = 0;
-  #refusals = 0;
-  #firstRefusalAt = 0;
+  #failover = new FailoverPolicy(null);
+  #takesTimeouts = false;
   #frame = 65_536;
   #credential = null;
   /** Whether the application is looking for a credential. The client does not connect meanwhile. */
@@ -201,7 +198,12 @@ export class Link {
     if (call.after > 0) {
       call.args.after = Math.max(1, Math.ceil(call.after - (now - call.at))); // A repeat does not prolong the hold.
     }
-    const text = unmarkNumbers(JSON.stringify({ id, op: call.op, args: call.args }));
+    let { args } = call;
+    if (call.op === 'lock.renew' || call.op === 'lock.renewAll') {
+      call.timeout = this.#takesTimeouts ? args.timeout ?? undefined : undefined;
+      args = { ...args, timeout: call.timeout };
+    }
+    const text = unmarkNumbers(JSON.stringify({ id, op: call.op, args }));
     if (text.length > this.#frame / 3 && new TextEncoder().encode(text).length > this.#frame) {
       this.#forget(id);
       call.reject(new CarabinerError('too_large', `a request is longer than ${this.#frame} bytes`));
@@ -285,12 +287,14 @@ export class Link {
     const call = this.#calls.get(id);
     this.#forget(id);
     this.#window?.flush();
+    const now = this.#clock.now();
+    this.#failover.heard(id, ok);
     if (ok) {
       if (call) {
-        this.#refusals = 0; // The answer to a ping says nothing about requests.
+        this.#failover.answered(false, now); // The answer to a ping says nothing about requests.
       }
       if (call?.op === 'lock.acquire' || (UPKEEP.has(call?.op) && call?.op !== 'lock.cancel')) {
-        this.#servedAt = this.#clock.now();
+        this.#failover.served(now);
       }
       if (call?.op === 'lock.acquire') {
         // The member counts the wait from when it got the request; here it began with the call.
@@ -307,13 +311,10 @@ export class Link {
       : failure.details.loadFailed;
     // A member that is cut off answers a change of a counter with `internal`, and must not seem healthy for it.
     const isRefusal = code === 'unavailable' || (code === 'internal' && call?.op.startsWith('counter.'));
-    if (!isRefusal || isTooOld(failure) || concernsEntities) {
-      this.#refusals = 0;
-    } else if (this.#refusals++ === 0) {
-      this.#firstRefusalAt = this.#clock.now();
-    }
+    const refused = isRefusal && !isTooOld(failure) && !concernsEntities;
+    this.#failover.answered(refused, now);
     call?.reject(failure);
-    if (this.#refusals >= 3 && this.#clock.now() - this.#firstRefusalAt > 1_000 && this.#addresses.hasOthers) {
+    if (refused && (this.#failover.keepsRefusing(now) || (call && hasTimedOut(call, now))) && this.#addresses.hasOthers) {
       this.#leave('the member keeps refusing requests');
     }
   }
@@ -484,7 +485,8 @@ export class Link {
     this.#downAt = null;
     this.#window = new SendWindow(id => this.#send(id), () => this.#sendPing());
     this.#openedAt = this.#clock.now();
-    this.#refusals = 0;
+    this.#takesTimeouts = welcome.features?.includes(RENEW_TIMEOUT) ?? false;
+    this.#failover = new FailoverPolicy(this.#takesTimeouts ? () => this.#sendPing('cluster.health') : null);
     this.#addresses.learn(welcome.members ?? []);
     for (const [id, call] of [...this.#calls]) {
       if (call.op !== 'auth') {
@@ -603,10 +605,8 @@ export class Link {
 
   #watchSocket(now) {
     const sent = [...this.#calls].filter(([id]) => !this.#window.holdsBack(id)).map(([, call]) => call);
-    // A member that works through a burst may be late: a failover would send the whole burst again.
-    const servesBurst = this.#calls.size > UNREAD_LIMIT && now - this.#servedAt <= ANSWER_TIMEOUT;
-    const overdue = !servesBurst && sent.some(call => (isRepeatable(call) || UPKEEP.has(call.op))
-      && now - call.sentAt > ANSWER_TIMEOUT && now - call.at > call.wait + ANSWER_TIMEOUT);
+    const movable = sent.filter(call => isRepeatable(call) || UPKEEP.has(call.op));
+    const overdue = this.#failover.check(movable, this.#calls.size, now);
     const owes = sent.some(call => now - Math.max(call.sentAt, call.at + call.wait) > ANSWER_DELAY);
     if (overdue || (this.#pingedAt !== null && now - this.#pingedAt > PONG_TIMEOUT)) {
       this.#leave('the member is not responding');
@@ -622,9 +622,9 @@ export class Link {
     }
   }
 
-  #sendPing() {
+  #sendPing(op = 'ping') {
     const id = this.#nextId++;
-    this.#socket.send(JSON.stringify({ id, op: 'ping' }));
+    this.#socket.send(JSON.stringify({ id, op }));
     return id;
   }
 

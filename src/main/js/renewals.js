@@ -6,7 +6,10 @@ const BULK_TTL = 5_000;
 /** The most leases that a member accepts in one request. */
 const BULK_LIMIT = 1_000;
 /** What a request takes beside its leases, at most. */
-const ENVELOPE_BYTES = 80;
+const ENVELOPE_BYTES = 96;
+/** For how long a member waits for the owner by default, and at most. */
+const DEFAULT_RENEW_TIMEOUT = 1_800;
+const LONGEST_RENEW_TIMEOUT = 8_000;
 /** What may be unanswered at once. Beyond it, renewals wait here, the most pressing first. */
 const LEAST_RENEWING = 256;
 const MOST_RENEWING = 4_096;
@@ -203,7 +206,9 @@ export class RenewalSchedule {
       this.#repeatAt(renewal, sentAt + Math.min(Math.max(renewal.ttl / 6, 20), 3_000)); // The answer may be lost.
     }
     const leases = request.map(({ lease }) => lease.args);
-    const outcomes = await this.#ask(leases).catch(error => {
+    // A late answer is as valid as an early one. After half the ttl, a sixth is left for another member.
+    const timeout = Math.floor(Math.min(LONGEST_RENEW_TIMEOUT, ...request.map(({ ttl }) => ttl / 2)));
+    const outcomes = await this.#ask(leases, timeout > DEFAULT_RENEW_TIMEOUT ? timeout : undefined).catch(error => {
       if (error.code === 'too_large' && leases.length > 1) {
         this.#bytesAccepted = bytesOf(leases) / 2;
       }
@@ -223,14 +228,15 @@ export class RenewalSchedule {
 
   /**
    * @param {Renewable['args'][]} leases
+   * @param {number} [timeout]
    * @returns {Promise<RenewalOutcome[]>}
    */
-  async #ask(leases) {
+  async #ask(leases, timeout) {
     if (leases.length === 1) {
-      return [{ ttl: (await this.#link.call('lock.renew', leases[0])).ttl }];
+      return [{ ttl: (await this.#link.call('lock.renew', { ...leases[0], timeout })).ttl }];
     }
     /** @type {{ttl: number, otherTtl: {index: number, ttl: number}[], failed: {index: number, error: {code: string}}[]}} */
-    const { ttl, otherTtl, failed } = await this.#link.call('lock.renewAll', { leases });
+    const { ttl, otherTtl, failed } = await this.#link.call('lock.renewAll', { leases, timeout });
     /** @type {RenewalOutcome[]} */
     const outcomes = leases.map(() => ({ ttl }));
     [...otherTtl, ...failed].forEach(outcome => (outcomes[outcome.index] = outcome));

@@ -227,6 +227,10 @@ final class Calls {
         return over.stream().flatMap(id -> remove(id).stream()).toList();
     }
 
+    Optional<Request> find(long id) {
+        return Optional.ofNullable(pending.get(id));
+    }
+
     /** Removes a call that has succeeded; empty if it was removed before. */
     Optional<Request> removeServed(long id, long nowNanos) {
         Optional<Request> served = remove(id);
@@ -239,16 +243,19 @@ final class Calls {
     /**
      * Whether the current member should have responded to one of the calls by now. A member that
      * works through a burst may be late: a failover would send the whole burst again.
+     *
+     * @param limit how late a response may be; a renewal with a shorter timeout has only that
      */
-    boolean anyOverdueAt(long nowNanos) {
+    boolean anyOverdueAt(long nowNanos, Duration limit) {
         if (pending.size() > SendWindow.SIZE
                 && servedNanos.isPresent()
-                && nowNanos - servedNanos.getAsLong() <= Request.SILENCE_TIMEOUT.toNanos()) {
+                && nowNanos - servedNanos.getAsLong() <= limit.toNanos()) {
             return false;
         }
         return byWaitEnd.entrySet().stream()
-                .takeWhile(call -> call.getValue().isLateAt(nowNanos))
-                .anyMatch(call -> call.getValue().isOverdueAt(nowNanos)
+                .takeWhile(call -> call.getValue().isLateAt(nowNanos, HealthProbe.DELAY))
+                .anyMatch(call -> (call.getValue().isOverdueAt(nowNanos, limit)
+                                || call.getValue().hasTimedOutAt(nowNanos))
                         && !window.holdsBack(call.getKey().id()));
     }
 

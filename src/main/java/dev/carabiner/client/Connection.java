@@ -9,6 +9,7 @@ import dev.carabiner.internal.protocol.AcquireArgs;
 import dev.carabiner.internal.protocol.LeavingEvent;
 import dev.carabiner.internal.protocol.LockFailures;
 import dev.carabiner.internal.protocol.Op;
+import dev.carabiner.internal.protocol.RenewalTimeout;
 import dev.carabiner.internal.protocol.WelcomeDocument;
 import dev.carabiner.internal.vertx.HostNames;
 import io.vertx.core.Future;
@@ -35,6 +36,8 @@ final class Connection implements MemberSocket.Listener {
     private static final int REFUSAL_LIMIT = 3;
 
     private static final Duration REFUSAL_PERIOD = Duration.ofSeconds(1);
+    /** The same for a member that is merely slow, by its {@link HealthProbe}. */
+    private static final Duration SLOW_REFUSAL_PERIOD = Duration.ofSeconds(6);
     /** How long an abandoned socket stays open after its successor has carried all retries. */
     private static final Duration CUT_DELAY = Duration.ofSeconds(1);
 
@@ -59,6 +62,7 @@ final class Connection implements MemberSocket.Listener {
     private final CredentialRefusals refusals = new CredentialRefusals();
 
     private Optional<MemberSocket> current = Optional.empty();
+    private HealthProbe probe = new HealthProbe();
     private boolean up;
 
     /** Whether the caller of {@code connect} still waits, and so should learn of a mistake at once. */
@@ -105,6 +109,9 @@ final class Connection implements MemberSocket.Listener {
 
         /** A message has arrived. */
         void onMessage(ServerMessage message);
+
+        /** The abandoned socket has brought a result after all. */
+        default void onLateResult(ServerMessage.Result result) {}
 
         /** The member leaves. Returns the listener for the rest of its socket; {@link #down} follows. */
         MemberSocket.Listener leaving(LeavingEvent event);
@@ -221,6 +228,11 @@ final class Connection implements MemberSocket.Listener {
         return offers(AcquireArgs.HOLDING) ? Math.min(frame, options.frame()) : 0;
     }
 
+    /** Whether the member takes a timeout for renewals. Only such a member lets a probe pass its queues. */
+    boolean takesTimeouts() {
+        return offers(RenewalTimeout.FEATURE);
+    }
+
     int bulkBytes() {
         return offers(Op.LOCK_RENEW_ALL.label()) ? Math.max(0, Math.min(frame, options.frame()) - ENVELOPE_BYTES) : 0;
     }
@@ -252,6 +264,7 @@ final class Connection implements MemberSocket.Listener {
 
     private void use(MemberSocket fresh) {
         up = true;
+        probe = new HealthProbe();
         awaited = false;
         if (credentials.exist()) {
             refusals.forget(); // Without a credential, the handshake proves nothing.
@@ -277,6 +290,7 @@ final class Connection implements MemberSocket.Listener {
     @Override
     public void onMessage(MemberSocket from, String text) {
         if (!isCurrent(from)) {
+            abandoned.filter(from::equals).ifPresent(socket -> onLateMessage(text));
             return;
         }
         ServerMessage message;
@@ -305,8 +319,23 @@ final class Connection implements MemberSocket.Listener {
             }
         } else if (message instanceof ServerMessage.Event event && event.name().equals(LeavingEvent.NAME)) {
             LeavingEvent.parse(event.data()).ifPresent(leaving -> drain(from, leaving));
+        } else if (message.respondsTo(HealthProbe.ID)) {
+            probe.onResponse(message instanceof ServerMessage.Result);
+            if (message instanceof ServerMessage.Failure) {
+                onResponse(true);
+            }
         } else if (up) {
             user.onMessage(message);
+        }
+    }
+
+    private void onLateMessage(String text) {
+        try {
+            if (ServerMessage.parse(text) instanceof ServerMessage.Result result) {
+                user.onLateResult(result);
+            }
+        } catch (IllegalArgumentException garbled) {
+            LOG.log(Level.DEBUG, "an abandoned socket has sent an invalid message", garbled);
         }
     }
 
@@ -433,12 +462,33 @@ final class Connection implements MemberSocket.Listener {
     void onResponse(boolean unavailable) {
         long now = ticker.nanoTime();
         current.ifPresent(socket -> socket.onResponse(unavailable, now));
-        if (unavailable
-                && rotation.hasOthers()
-                && current.filter(socket -> socket.keepsRefusing(REFUSAL_LIMIT, REFUSAL_PERIOD, now))
+        if (!unavailable) {
+            return;
+        }
+        probe.doubt();
+        Duration period = isMerelySlow(now) ? SLOW_REFUSAL_PERIOD : REFUSAL_PERIOD;
+        if (rotation.hasOthers()
+                && current.filter(socket -> socket.keepsRefusing(REFUSAL_LIMIT, period, now))
                         .isPresent()) {
             leave("it keeps refusing requests");
         }
+    }
+
+    /** Probes a member whose responses are late, and leaves it if they are overdue; called periodically. */
+    void checkResponses(Calls calls, long nowNanos) {
+        if (calls.anyOverdueAt(nowNanos, HealthProbe.DELAY)) {
+            probe.doubt();
+        }
+        if (calls.anyOverdueAt(
+                nowNanos, isMerelySlow(nowNanos) ? Request.SLOW_MEMBER_TIMEOUT : Request.SILENCE_TIMEOUT)) {
+            leave("it is not responding");
+        } else if (takesTimeouts() && probe.takeRequest(nowNanos)) {
+            send(HealthProbe.REQUEST);
+        }
+    }
+
+    private boolean isMerelySlow(long nowNanos) {
+        return takesTimeouts() && probe.trustsMemberAt(nowNanos);
     }
 
     /** Returns the round trip to the member; zero while it is not known, or if there is no other member. */

@@ -340,6 +340,9 @@ final class ReconnectingSocket {
             calls.remove(id).ifPresent(this::giveUp);
             return;
         }
+        if (request.renews() && connection.filter(Connection::takesTimeouts).isEmpty()) {
+            request.dropTimeout();
+        }
         messageOrRefuse(id, request, now).ifPresent(message -> {
             request.sent(now);
             connection.ifPresent(open -> open.send(message));
@@ -460,6 +463,14 @@ final class ReconnectingSocket {
             sendBacklog();
         }
 
+        /** A holder counts from its call, so it does not matter which member has renewed the lease. */
+        @Override
+        public void onLateResult(ServerMessage.Result message) {
+            if (calls.find(message.id()).filter(Request::renews).isPresent()) {
+                calls.remove(message.id()).ifPresent(call -> call.succeed(message.result()));
+            }
+        }
+
         @Override
         public Boolean result(ServerMessage.Result message) {
             calls.removeServed(message.id(), System.nanoTime()).ifPresent(call -> call.succeed(message.result()));
@@ -471,6 +482,11 @@ final class ReconnectingSocket {
             Optional<Request> refused =
                     message.id().flatMap(id -> calls.removeRefused(id, message.failure(), System.nanoTime()));
             refused.ifPresent(call -> call.refuse(message.failure()));
+            if (message.failure().code() == ErrorCode.UNAVAILABLE
+                    && refused.filter(call -> call.hasTimedOutAt(System.nanoTime()))
+                            .isPresent()) {
+                connection.ifPresent(current -> current.leave("it has not renewed a lease in time"));
+            }
             if (message.failure().code() == ErrorCode.INTERNAL) {
                 // A member that is cut off responds so to a change, and must not seem healthy for it.
                 return refused.filter(Request::changesCounter).isPresent();
@@ -510,8 +526,8 @@ final class ReconnectingSocket {
         }
         connection.ifPresent(current -> {
             current.tick(nowNanos);
-            if (current.isUp() && calls.anyOverdueAt(nowNanos)) {
-                current.leave("it is not responding");
+            if (current.isUp()) {
+                current.checkResponses(calls, nowNanos);
             }
         });
         calls.removeOverAt(nowNanos).forEach(this::giveUp);

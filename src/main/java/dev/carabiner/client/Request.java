@@ -11,6 +11,7 @@ import dev.carabiner.internal.protocol.ErrorDetails;
 import dev.carabiner.internal.protocol.LockFailures;
 import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.PlainJson;
+import dev.carabiner.internal.protocol.RenewalTimeout;
 import dev.carabiner.internal.protocol.RenewalsAndReleases;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -35,6 +36,9 @@ final class Request {
      * it. Members respond within 2 s or never; the rest is for slow networks and busy machines.
      */
     static final Duration SILENCE_TIMEOUT = Duration.ofSeconds(4);
+
+    /** The same for a member that is merely slow, by its {@link HealthProbe}. */
+    static final Duration SLOW_MEMBER_TIMEOUT = Duration.ofSeconds(8);
 
     private static final Set<String> KNOWN =
             Arrays.stream(Op.values()).map(Op::label).collect(Collectors.toUnmodifiableSet());
@@ -145,6 +149,20 @@ final class Request {
         return op.equals(Op.LOCK_RENEW.label()) || op.equals(Op.LOCK_RENEW_ALL.label());
     }
 
+    /** Leaves out the timeout of a renewal, which a member of an older release would refuse. */
+    void dropTimeout() {
+        args.remove(RenewalTimeout.FIELD);
+    }
+
+    /** Whether this is a renewal that has waited as long as it asked to. Another member is its last chance. */
+    boolean hasTimedOutAt(long nowNanos) {
+        long millis = renews() ? millisOf(args, RenewalTimeout.FIELD) : 0;
+        return millis > 0
+                && sentNanos
+                        .filter(sent -> (nowNanos - sent) / 1_000_000 >= millis)
+                        .isPresent();
+    }
+
     boolean wasSentBefore(long nanos) {
         return sentNanos.filter(sent -> sent - nanos < 0).isPresent();
     }
@@ -251,17 +269,17 @@ final class Request {
     }
 
     /** Whether the member to which it was sent last should have responded by now. */
-    boolean isOverdueAt(long nowNanos) {
+    boolean isOverdueAt(long nowNanos, Duration limit) {
         return sentNanos.isPresent()
                 && isRetryable()
-                && nowNanos - sentNanos.get() > SILENCE_TIMEOUT.toNanos()
-                && isLateAt(nowNanos);
+                && nowNanos - sentNanos.get() > limit.toNanos()
+                && isLateAt(nowNanos, limit);
     }
 
     /** Whether the wait ended so long ago that this call may be overdue. */
-    boolean isLateAt(long nowNanos) {
+    boolean isLateAt(long nowNanos, Duration limit) {
         // The wait counts from the call, so the rest of it that was sent ends at the same time.
-        return nowNanos - waitEndNanos() > SILENCE_TIMEOUT.toNanos();
+        return nowNanos - waitEndNanos() > limit.toNanos();
     }
 
     /**

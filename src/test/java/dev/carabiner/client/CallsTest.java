@@ -90,7 +90,8 @@ final class CallsTest {
         assertThat(burst.removeServed(served, TimeUnit.SECONDS.toNanos(servedSecond)))
                 .isPresent();
 
-        assertThat(burst.anyOverdueAt(TimeUnit.SECONDS.toNanos(5))).isEqualTo(overdue);
+        assertThat(burst.anyOverdueAt(TimeUnit.SECONDS.toNanos(5), Request.SILENCE_TIMEOUT))
+                .isEqualTo(overdue);
     }
 
     @Test
@@ -98,12 +99,12 @@ final class CallsTest {
         long late = Request.SILENCE_TIMEOUT.toNanos() + 1;
         fill("lock.get", 1);
         calls.takeNext().orElseThrow().getValue().sent(0);
-        assertThat(calls.anyOverdueAt(late)).isTrue();
+        assertThat(calls.anyOverdueAt(late, Request.SILENCE_TIMEOUT)).isTrue();
         assertThat(calls.holdsBackRetries()).isFalse();
 
         calls.startOver();
 
-        assertThat(calls.anyOverdueAt(late)).isFalse();
+        assertThat(calls.anyOverdueAt(late, Request.SILENCE_TIMEOUT)).isFalse();
         assertThat(calls.holdsBackRetries()).isTrue();
     }
 

@@ -128,14 +128,16 @@ final class RequestTest {
     @Test
     void isOverdueAt_countsFromTheLastPresentationAndTheWait() {
         Request request = acquire(5_000);
-        assertThat(request.isOverdueAt(at(60_000))).as("never sent").isFalse();
+        assertThat(request.isOverdueAt(at(60_000), Request.SILENCE_TIMEOUT))
+                .as("never sent")
+                .isFalse();
         request.sent(at(0));
 
-        assertThat(request.isOverdueAt(at(9_000))).isFalse();
-        assertThat(request.isOverdueAt(at(9_001))).isTrue();
+        assertThat(request.isOverdueAt(at(9_000), Request.SILENCE_TIMEOUT)).isFalse();
+        assertThat(request.isOverdueAt(at(9_001), Request.SILENCE_TIMEOUT)).isTrue();
         request.sent(at(9_001));
-        assertThat(request.isOverdueAt(at(13_000))).isFalse();
-        assertThat(request.isOverdueAt(at(13_002))).isTrue();
+        assertThat(request.isOverdueAt(at(13_000), Request.SILENCE_TIMEOUT)).isFalse();
+        assertThat(request.isOverdueAt(at(13_002), Request.SILENCE_TIMEOUT)).isTrue();
         assertThat(request.isOverAt(at(15_000))).isFalse();
         assertThat(request.isOverAt(at(15_001))).isTrue();
     }

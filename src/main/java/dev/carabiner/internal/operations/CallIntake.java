@@ -3,6 +3,7 @@ package dev.carabiner.internal.operations;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.base.timing.Pacer;
 import dev.carabiner.internal.ports.Timers;
+import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.RenewalsAndReleases;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
@@ -13,7 +14,7 @@ import java.util.function.Function;
 /**
  * Paces the requests of the gateways on the coordination context: only {@link #ITERATION_LIMIT} begin in
  * one iteration, and the others queue. It follows the ordering rule (see the page Architecture).
- * Renewals and releases that pass the queue do not count toward the limit.
+ * Renewals, releases and health checks that pass the queue do not count toward the limit.
  */
 final class CallIntake {
     private static final int ITERATION_LIMIT = 512;
@@ -42,7 +43,8 @@ final class CallIntake {
             return;
         }
         List<String> leases = RenewalsAndReleases.leases(op, args);
-        if (RenewalsAndReleases.includes(op) && leases.stream().noneMatch(queuedByLease::containsKey)) {
+        boolean isUrgent = RenewalsAndReleases.includes(op) || op.equals(Op.CLUSTER_HEALTH.label());
+        if (isUrgent && leases.stream().noneMatch(queuedByLease::containsKey)) {
             call.run();
             return;
         }

@@ -101,8 +101,12 @@ public final class CoordinatorLink implements LockLink {
     }
 
     @Override
-    public Future<Long> renew(LeaseKey key, FencingToken token) {
-        return call(Op.LOCK_RENEW, services -> renew(services, key, token, Optional.empty()));
+    public Future<Long> renew(LeaseKey key, FencingToken token, Duration timeout) {
+        return call(
+                Op.LOCK_RENEW,
+                services -> renew(
+                        services,
+                        new RenewArgs(key.lock(), key.leaseId(), Optional.of(token), Optional.empty(), timeout)));
     }
 
     @Override
@@ -111,22 +115,26 @@ public final class CoordinatorLink implements LockLink {
     }
 
     @Override
-    public Future<RenewedAll> renewAll(List<GrantId> grants) {
+    public Future<RenewedAll> renewAll(List<GrantId> grants, Duration timeout) {
         RenewAllArgs args = new RenewAllArgs(
-                grants.stream().map(grant -> lease(grant.key(), grant.token())).toList());
+                grants.stream().map(grant -> lease(grant.key(), grant.token())).toList(), timeout);
         return call(
                 Op.LOCK_RENEW_ALL, services -> services.leases().renewAll(args, principal, lock -> Optional.empty()));
     }
 
     @Override
     public Future<Long> renewFor(LeaseKey key, FencingToken token, long ttlMillis) {
-        return call(Op.LOCK_RENEW, services -> renew(services, key, token, Optional.of(bounds.ttl(ttlMillis))));
+        return call(
+                Op.LOCK_RENEW,
+                services -> renew(
+                        services,
+                        new RenewArgs(
+                                key.lock(), key.leaseId(), Optional.of(token), Optional.of(bounds.ttl(ttlMillis)))));
     }
 
-    private Future<Long> renew(Joined services, LeaseKey key, FencingToken token, Optional<Duration> ttl) {
-        return services.leases()
-                .renew(new RenewArgs(key.lock(), key.leaseId(), Optional.of(token), ttl), principal)
-                .map(renewed -> renewed.ttl().toMillis());
+    private Future<Long> renew(Joined services, RenewArgs args) {
+        return services.leases().renew(args, principal).map(renewed -> renewed.ttl()
+                .toMillis());
     }
 
     @Override

@@ -77,9 +77,9 @@ public final class LockOperations {
                 afterAdmission(
                         new LeaseArgs(args.lock(), args.leaseId(), args.token()),
                         principal,
-                        timeout -> call(
+                        waited -> call(
                                 CallTarget.renewal(locks.shardOf(key), List.of(key)),
-                                timeout,
+                                args.timeout().minus(waited),
                                 origin -> new LockCommand.Renew(origin, key, args.token(), ttl, principal),
                                 isOpen)),
                 LockReply.Renewed.class,
@@ -88,13 +88,14 @@ public final class LockOperations {
     }
 
     /** Renews leases of one shard with one command, and returns the reply for each. */
-    Future<List<LockReply>> renewAll(int shard, List<GrantId> grants, Principal principal, BooleanSupplier isOpen) {
+    Future<List<LockReply>> renewAll(
+            int shard, List<GrantId> grants, Duration timeout, Principal principal, BooleanSupplier isOpen) {
         grants.forEach(grant -> locks.coordinator().admitNow(grant.key(), principal));
         return send(
                 call(
                         CallTarget.renewal(
                                 shard, grants.stream().map(GrantId::key).toList()),
-                        LockCoordinator.REPLY_TIMEOUT,
+                        timeout,
                         origin -> new LockCommand.RenewAll(origin, grants, principal),
                         isOpen),
                 LockReply.Each.class,
@@ -316,13 +317,18 @@ public final class LockOperations {
         return afterAdmission(
                 lease,
                 principal,
-                timeout -> call(CallTarget.release(locks.shardOf(key), key), timeout, command, () -> true));
+                waited -> call(
+                        CallTarget.release(locks.shardOf(key), key),
+                        LockCoordinator.REPLY_TIMEOUT.minus(waited),
+                        command,
+                        () -> true));
     }
 
     /**
      * Makes a call once the acquire of its lease has left the coordinator's backlog, by the
-     * ordering rule. A call with a token takes the acquire along. Any other waits, which counts
-     * toward its timeout.
+     * ordering rule. A call with a token takes the acquire along. Any other waits.
+     *
+     * @param call gets the time of that wait, which counts toward its timeout
      */
     private <T> Future<T> afterAdmission(LeaseArgs lease, Principal principal, Function<Duration, Future<T>> call) {
         LeaseKey key = new LeaseKey(lease.lock(), lease.leaseId());
@@ -331,13 +337,12 @@ public final class LockOperations {
         }
         Optional<Future<Void>> admission = locks.coordinator().whenOutOfBacklog(key, principal);
         if (admission.isEmpty()) {
-            return call.apply(LockCoordinator.REPLY_TIMEOUT);
+            return call.apply(Duration.ZERO);
         }
         long sinceNanos = locks.ticker().nanoTime();
         return admission
                 .get()
-                .compose(sent -> call.apply(
-                        LockCoordinator.REPLY_TIMEOUT.minusNanos(locks.ticker().nanoTime() - sinceNanos)));
+                .compose(sent -> call.apply(Duration.ofNanos(locks.ticker().nanoTime() - sinceNanos)));
     }
 
     private Future<Call.Result> call(

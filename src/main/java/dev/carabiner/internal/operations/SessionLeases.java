@@ -113,16 +113,18 @@ public final class SessionLeases {
                 byShard.computeIfAbsent(locks.shardOf(key), shard -> new ArrayList<>())
                         .add(new Renewal(i, new GrantId(key, lease.token().get()), subscriptions.onRequest(key)));
             } else {
-                calls.add(
-                        renew(new RenewArgs(lease.lock(), lease.leaseId(), lease.token(), Optional.empty()), principal)
-                                .andThen(result -> outcomes[index] = result.succeeded()
-                                        ? new RenewedAll.Succeeded(
-                                                result.result().ttl().toMillis())
-                                        : failed(result.cause())));
+                calls.add(renew(
+                                new RenewArgs(
+                                        lease.lock(), lease.leaseId(), lease.token(), Optional.empty(), args.timeout()),
+                                principal)
+                        .andThen(result -> outcomes[index] = result.succeeded()
+                                ? new RenewedAll.Succeeded(result.result().ttl().toMillis())
+                                : failed(result.cause())));
             }
         }
         byShard.forEach((shard, renewals) -> calls.add(operations
-                .renewAll(shard, renewals.stream().map(Renewal::grant).toList(), principal, () -> !closed)
+                .renewAll(
+                        shard, renewals.stream().map(Renewal::grant).toList(), args.timeout(), principal, () -> !closed)
                 .andThen(replies -> {
                     for (int i = 0; i < renewals.size(); i++) {
                         outcomes[renewals.get(i).index()] = replies.succeeded()

@@ -3,11 +3,16 @@ package dev.carabiner.internal.protocol;
 import dev.carabiner.OperationFailure;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The arguments of {@code lock.renewAll}. */
-public record RenewAllArgs(List<LeaseArgs> leases) {
+/**
+ * The arguments of {@code lock.renewAll}.
+ *
+ * @param timeout how long the member waits for the owners
+ */
+public record RenewAllArgs(List<LeaseArgs> leases, Duration timeout) {
     /** The most leases in one request. */
     public static final int LEASE_LIMIT = 1_000;
 
@@ -23,7 +28,8 @@ public record RenewAllArgs(List<LeaseArgs> leases) {
      * @throws OperationFailure {@code bad_request}
      */
     public static RenewAllArgs parse(JsonObject json) {
-        JsonArray values = Arguments.of(json, "leases").array("leases", EXPECTED);
+        Arguments args = Arguments.of(json, "leases", RenewalTimeout.FIELD);
+        JsonArray values = args.array("leases", EXPECTED);
         if (values.isEmpty() || values.size() > LEASE_LIMIT) {
             throw BadRequests.because("leases", values.size() + " values", EXPECTED);
         }
@@ -38,6 +44,6 @@ public record RenewAllArgs(List<LeaseArgs> leases) {
                 throw BadRequests.within("leases[" + i + "]", refused);
             }
         }
-        return new RenewAllArgs(leases);
+        return new RenewAllArgs(leases, RenewalTimeout.parse(args));
     }
 }

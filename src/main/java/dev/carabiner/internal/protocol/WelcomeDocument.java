@@ -30,7 +30,8 @@ public record WelcomeDocument(
             Op.CLUSTER_HEALTH.label(),
             Op.COUNTER_GET.label(),
             Op.COUNTER_ADD.label(),
-            Op.COUNTER_COMPARE_AND_SET.label());
+            Op.COUNTER_COMPARE_AND_SET.label(),
+            RenewalTimeout.FEATURE);
 
     public WelcomeDocument {
         voters = List.copyOf(voters);

@@ -13,6 +13,7 @@ import dev.carabiner.internal.protocol.LockFailures;
 import dev.carabiner.internal.protocol.ReleaseArgs;
 import dev.carabiner.internal.protocol.RenewAllArgs;
 import dev.carabiner.internal.protocol.RenewArgs;
+import dev.carabiner.internal.protocol.RenewalTimeout;
 import dev.carabiner.ordering.LeaseOp;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -74,7 +75,8 @@ public final class MemberQueues {
                         new RenewArgs(lease.lock(), lease.leaseId(), lease.token(), Optional.empty()),
                         Principal.ANYBODY);
             case LeaseOp.RENEW_ALL ->
-                session.renewAll(new RenewAllArgs(leases), Principal.ANYBODY, lock -> Optional.empty());
+                session.renewAll(
+                        new RenewAllArgs(leases, RenewalTimeout.DEFAULT), Principal.ANYBODY, lock -> Optional.empty());
             case LeaseOp.RELEASE -> session.release(new ReleaseArgs(lease, Duration.ZERO), Principal.ANYBODY);
             case LeaseOp.CANCEL -> session.cancel(lease, Principal.ANYBODY);
             default -> operations.downgrade(lease, Principal.ANYBODY);

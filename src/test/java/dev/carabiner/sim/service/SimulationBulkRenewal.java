@@ -4,6 +4,7 @@ import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.operations.SessionLeases;
 import dev.carabiner.internal.protocol.LeaseArgs;
 import dev.carabiner.internal.protocol.RenewAllArgs;
+import dev.carabiner.internal.protocol.RenewalTimeout;
 import dev.carabiner.internal.values.Grant;
 import dev.carabiner.internal.values.LeaseId;
 import dev.carabiner.internal.values.LeaseKey;
@@ -44,7 +45,8 @@ final class SimulationBulkRenewal {
         Future<Grant> released = acquire("released");
         Future.all(kept, released).onSuccess(both -> {
             // The checks read the replies from the messages between the members.
-            RenewAllArgs args = new RenewAllArgs(List.of(renewal(kept.result()), renewal(released.result())));
+            RenewAllArgs args = new RenewAllArgs(
+                    List.of(renewal(kept.result()), renewal(released.result())), RenewalTimeout.DEFAULT);
             var unusedRenewal = socket.renewAll(args, Principal.ANYBODY, lock -> Optional.empty());
             var unusedRelease = node.release(
                     socket, call(Call.Kind.RELEASE, released.result().request().key()));

@@ -7,6 +7,7 @@ import dev.carabiner.LockOptions;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.holder.lease.LockLink;
 import dev.carabiner.internal.protocol.NamesPage;
+import dev.carabiner.internal.protocol.RenewalTimeout;
 import dev.carabiner.internal.protocol.RenewedAll;
 import dev.carabiner.internal.values.FencingToken;
 import dev.carabiner.internal.values.Grant;
@@ -18,6 +19,7 @@ import dev.carabiner.sim.locks.Demand;
 import dev.carabiner.sim.locks.LockHistory;
 import dev.carabiner.sim.locks.Outcome;
 import io.vertx.core.Future;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -96,10 +98,14 @@ final class SimulationLink implements LockLink {
     }
 
     @Override
-    public Future<Long> renew(LeaseKey key, FencingToken token) {
+    public Future<Long> renew(LeaseKey key, FencingToken token, Duration timeout) {
         Call call = call(Call.Kind.RENEW, key);
         call.token = token.value();
-        return send(call, 0, link -> link.renew(key, token), ttl -> Outcome.renewed(token.value(), ttl));
+        return send(
+                call,
+                extraMillis(timeout),
+                link -> link.renew(key, token, timeout),
+                ttl -> Outcome.renewed(token.value(), ttl));
     }
 
     @Override
@@ -109,20 +115,20 @@ final class SimulationLink implements LockLink {
 
     /** Records a call for each lease. The first one stands for the request on its route. */
     @Override
-    public Future<RenewedAll> renewAll(List<GrantId> grants) {
+    public Future<RenewedAll> renewAll(List<GrantId> grants, Duration timeout) {
         List<Call> calls = new ArrayList<>();
         for (GrantId grant : grants) {
             Call call = call(Call.Kind.RENEW, grant.key());
             call.token = grant.token().value();
             calls.add(call);
         }
-        Future<RenewedAll> response = route.send(calls.get(0), 0, (node, link) -> {
+        Future<RenewedAll> response = route.send(calls.get(0), extraMillis(timeout), (node, link) -> {
             calls.forEach(call -> call.arrivedNanos = history.now());
-            Future<RenewedAll> answer = link.renewAll(grants);
+            Future<RenewedAll> answer = link.renewAll(grants, timeout);
             for (int i = 0; i < calls.size(); i++) {
                 Call call = calls.get(i);
-                Future<Outcome> unused =
-                        node.track(call, 0, ttlOf(answer, i).map(ttl -> Outcome.renewed(call.token, ttl)));
+                Future<Outcome> unused = node.track(
+                        call, extraMillis(timeout), ttlOf(answer, i).map(ttl -> Outcome.renewed(call.token, ttl)));
             }
             return answer;
         });
@@ -259,5 +265,10 @@ final class SimulationLink implements LockLink {
 
     private static UnsupportedOperationException noObservers() {
         return new UnsupportedOperationException("simulated applications observe no election");
+    }
+
+    /** Returns how much later than usual the answer to a renewal may come. */
+    private static long extraMillis(Duration timeout) {
+        return timeout.minus(RenewalTimeout.DEFAULT).toMillis();
     }
 }

@@ -251,6 +251,8 @@ final class SocketIntake {
             refuse(message, backlogFull());
         } else if (queued.isAcquire() && isOfLiveLease(queued)) {
             backlog.addUrgent(queued); // An acquire of a live lease renews it.
+        } else if (message.op().equals(Op.CLUSTER_HEALTH.label())) {
+            backlog.addUrgent(queued); // Without its response, a client takes a slow member for dead.
         } else {
             backlog.add(queued);
         }

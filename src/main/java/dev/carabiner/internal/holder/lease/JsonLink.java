@@ -11,6 +11,7 @@ import dev.carabiner.internal.protocol.LockBounds;
 import dev.carabiner.internal.protocol.LockEvents;
 import dev.carabiner.internal.protocol.NamesPage;
 import dev.carabiner.internal.protocol.Op;
+import dev.carabiner.internal.protocol.RenewalTimeout;
 import dev.carabiner.internal.protocol.RenewedAll;
 import dev.carabiner.internal.protocol.WelcomeDocument;
 import dev.carabiner.internal.values.FencingToken;
@@ -22,6 +23,7 @@ import dev.carabiner.internal.values.LockMode;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntSupplier;
@@ -89,8 +91,9 @@ public final class JsonLink implements LockLink {
     }
 
     @Override
-    public Future<Long> renew(LeaseKey key, FencingToken token) {
-        return call(Op.LOCK_RENEW, lease(key).put("token", token.value())).map(json -> json.getLong("ttl"));
+    public Future<Long> renew(LeaseKey key, FencingToken token, Duration timeout) {
+        return call(Op.LOCK_RENEW, with(timeout, lease(key).put("token", token.value())))
+                .map(json -> json.getLong("ttl"));
     }
 
     @Override
@@ -104,11 +107,11 @@ public final class JsonLink implements LockLink {
     }
 
     @Override
-    public Future<RenewedAll> renewAll(List<GrantId> grants) {
+    public Future<RenewedAll> renewAll(List<GrantId> grants, Duration timeout) {
         JsonArray leases = new JsonArray();
         grants.forEach(grant ->
                 leases.add(lease(grant.key()).put("token", grant.token().value())));
-        return call(Op.LOCK_RENEW_ALL, JsonObject.of("leases", leases))
+        return call(Op.LOCK_RENEW_ALL, with(timeout, JsonObject.of("leases", leases)))
                 .map(json -> RenewedAll.parse(json, grants.size()));
     }
 
@@ -232,6 +235,11 @@ public final class JsonLink implements LockLink {
     private static JsonObject lease(LeaseKey key) {
         return JsonObject.of(
                 "lock", key.lock().value(), "leaseId", key.leaseId().value());
+    }
+
+    /** The socket leaves the timeout out again for a member that does not know it. */
+    private static JsonObject with(Duration timeout, JsonObject renewal) {
+        return timeout.equals(RenewalTimeout.DEFAULT) ? renewal : renewal.put(RenewalTimeout.FIELD, timeout.toMillis());
     }
 
     private static JsonObject topic(String lock) {

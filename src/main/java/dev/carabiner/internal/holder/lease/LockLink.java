@@ -4,6 +4,7 @@ import dev.carabiner.Leader;
 import dev.carabiner.Lease;
 import dev.carabiner.LockOptions;
 import dev.carabiner.internal.protocol.NamesPage;
+import dev.carabiner.internal.protocol.RenewalTimeout;
 import dev.carabiner.internal.protocol.RenewedAll;
 import dev.carabiner.internal.values.FencingToken;
 import dev.carabiner.internal.values.Grant;
@@ -11,6 +12,7 @@ import dev.carabiner.internal.values.GrantId;
 import dev.carabiner.internal.values.LeaseKey;
 import dev.carabiner.internal.values.LeaseRequest;
 import io.vertx.core.Future;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -38,8 +40,16 @@ public interface LockLink {
         return acquire(request, waitMillis, List.of());
     }
 
-    /** Returns the time to live, in milliseconds. */
-    Future<Long> renew(LeaseKey key, FencingToken token);
+    /**
+     * Returns the time to live, in milliseconds.
+     *
+     * @param timeout how long to wait for the owner, if the member knows a {@link RenewalTimeout}
+     */
+    Future<Long> renew(LeaseKey key, FencingToken token, Duration timeout);
+
+    default Future<Long> renew(LeaseKey key, FencingToken token) {
+        return renew(key, token, RenewalTimeout.DEFAULT);
+    }
 
     /** Returns how many bytes the leases of one {@link #renewAll} may take now; 0 if the member does not offer it. */
     int bulkBytes();
@@ -49,7 +59,7 @@ public interface LockLink {
         return false;
     }
 
-    Future<RenewedAll> renewAll(List<GrantId> grants);
+    Future<RenewedAll> renewAll(List<GrantId> grants, Duration timeout);
 
     /**
      * Renews a lease with another time to live, which later renewals use too. Returns that time.

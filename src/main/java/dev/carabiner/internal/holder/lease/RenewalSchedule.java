@@ -2,6 +2,7 @@ package dev.carabiner.internal.holder.lease;
 
 import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.protocol.RenewAllArgs;
+import dev.carabiner.internal.protocol.RenewalTimeout;
 import dev.carabiner.internal.protocol.RenewedAll;
 import dev.carabiner.internal.values.Ascii;
 import dev.carabiner.internal.values.GrantId;
@@ -275,10 +276,12 @@ public final class RenewalSchedule {
             }
             count(1);
             GrantId first = entries.get(0).grant;
+            Duration timeout = RenewalTimeout.forTtl(
+                    entries.stream().mapToLong(entry -> entry.ttlMillis).min().orElseThrow());
             Future<RenewedAll> response = entries.size() == 1
-                    ? link.renew(first.key(), first.token())
+                    ? link.renew(first.key(), first.token(), timeout)
                             .map(ttl -> new RenewedAll(List.of(new RenewedAll.Succeeded(ttl))))
-                    : link.renewAll(entries.stream().map(entry -> entry.grant).toList());
+                    : link.renewAll(entries.stream().map(entry -> entry.grant).toList(), timeout);
             response.onComplete(outcome -> context.run(() -> onResponse(outcome)));
         }
 

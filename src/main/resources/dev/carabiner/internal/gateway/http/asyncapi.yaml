@@ -188,7 +188,7 @@ channels:
                   type: array
                   description: |
                     What this member serves and older ones do not: `lock.renewAll`, `lock.names`, `holding`, `owner`, `entity.request`,
-                    `entity.hosts`, `cluster.health`, `counter.get`, `counter.add`, `counter.compareAndSet`. Read it anew on each socket, and
+                    `entity.hosts`, `cluster.health`, `counter.get`, `counter.add`, `counter.compareAndSet`, `renew.timeout`. Read it anew on each socket, and
                     ignore unknown entries. Members of older releases omit the field.
                   items: {type: string}
       ping.event:

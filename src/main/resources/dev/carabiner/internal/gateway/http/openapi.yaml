@@ -377,6 +377,7 @@ paths:
                 ttl:
                   $ref: '#/components/schemas/Ttl'
                   description: The new time to live in milliseconds, counted from now. The default is the previous one.
+                timeout: {$ref: '#/components/schemas/RenewalTimeout'}
             examples:
               renew: {value: {leaseId: billing-7/0193}}
               longer: {value: {leaseId: billing-7/0193, ttl: 120000}}
@@ -415,7 +416,7 @@ paths:
         Each lease is renewed or refused by itself, as by `lock.renew`, so read `failed` even if the status is 200. The
         whole request fails if an entry is malformed, or if the outcome for every lease is `unavailable`. Safe to retry.
 
-        The response waits for the slowest owner, up to 2 s. Renew leases with a `ttl` under 5 s one by one.
+        The response waits for the slowest owner, up to `timeout`. Renew leases with a `ttl` under 5 s one by one.
       security: [{}, {token: ['lock:write']}]
       requestBody:
         required: true
@@ -433,6 +434,7 @@ paths:
                   minItems: 1
                   maxItems: 1000
                   items: {$ref: '#/components/schemas/LeaseToRenew'}
+                timeout: {$ref: '#/components/schemas/RenewalTimeout'}
             examples:
               three:
                 value:
@@ -1609,6 +1611,14 @@ components:
         waited:
           $ref: '#/components/schemas/Millis'
           description: The milliseconds between the arrival of the request and the grant.
+    RenewalTimeout:
+      type: integer
+      title: an integer, milliseconds, 1800 to 8000
+      minimum: 1800
+      maximum: 8000
+      description: |
+        How many milliseconds the member waits for the owner, before it responds with `unavailable`. The default is 1800.
+        Half of the `ttl` lets a renewal outlast a slow failover. Members up to 0.4.0 refuse this field.
     LeaseToRenew:
       type: object
       additionalProperties: false

@@ -28,6 +28,7 @@ import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.OwnerArgs;
 import dev.carabiner.internal.protocol.Released;
 import dev.carabiner.internal.protocol.RenewAllArgs;
+import dev.carabiner.internal.protocol.RenewalTimeout;
 import dev.carabiner.internal.protocol.Renewed;
 import dev.carabiner.internal.protocol.RenewedAll;
 import dev.carabiner.internal.protocol.RingDocuments;
@@ -200,7 +201,7 @@ public final class WireOperations implements Operations {
                         new RenewedAll.Succeeded(TTL.toMillis()),
                         new RenewedAll.Succeeded(5_000),
                         new RenewedAll.Failed(failed(ErrorCode.LOST))))
-                .toJson(new RenewAllArgs(List.of(lease, lease, lease)));
+                .toJson(new RenewAllArgs(List.of(lease, lease, lease), RenewalTimeout.DEFAULT));
     }
 
     private static JsonObject watching(JsonArray topics) {
