@@ -114,7 +114,7 @@ public final class CarabinerClient {
         }
         warnOfClearText(options, credentials);
         Context owner = vertx.getOrCreateContext();
-        ReconnectingSocket link = new ReconnectingSocket(vertx, options, credentials, new Random());
+        ReconnectingSocket link = new ReconnectingSocket(LinkLoop.of(vertx), options, credentials, new Random());
         JsonLink json = new JsonLink(link::callForLocks, link::bulkBytes, link::welcome, link::outage);
         link.onDisconnect(json::disconnected);
         link.onEvent(json::onEvent);

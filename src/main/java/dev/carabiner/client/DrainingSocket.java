@@ -1,5 +1,6 @@
 package dev.carabiner.client;
 
+import dev.carabiner.internal.ports.Ticker;
 import dev.carabiner.internal.protocol.LockFailures;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -8,11 +9,13 @@ import java.util.Set;
 
 /** Takes the last responses to at-most-once calls from the socket of a member that leaves. */
 final class DrainingSocket implements MemberSocket.Listener {
+    private final Ticker ticker;
     private final Calls calls;
     private final Set<Long> awaited;
     private final Runnable onSettled;
 
-    DrainingSocket(Calls calls, List<Long> awaited, Runnable onSettled) {
+    DrainingSocket(Ticker ticker, Calls calls, List<Long> awaited, Runnable onSettled) {
+        this.ticker = ticker;
         this.calls = calls;
         this.awaited = new LinkedHashSet<>(awaited);
         this.onSettled = onSettled;
@@ -29,7 +32,7 @@ final class DrainingSocket implements MemberSocket.Listener {
         } else if (message instanceof ServerMessage.Failure error) {
             error.id()
                     .filter(awaited::remove)
-                    .flatMap(id -> calls.removeRefused(id, error.failure(), System.nanoTime()))
+                    .flatMap(id -> calls.removeRefused(id, error.failure(), ticker.nanoTime()))
                     .ifPresent(call -> call.refuse(error.failure()));
         }
         onSettled.run();

@@ -1,5 +1,6 @@
 package dev.carabiner.client;
 
+import dev.carabiner.internal.ports.Ticker;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.Optional;
@@ -11,19 +12,22 @@ import java.util.function.BooleanSupplier;
  */
 final class OwnerMove {
     private final Vertx vertx;
+    private final Ticker ticker;
     private final Calls calls;
     private final Runnable sendBacklog;
-    private final OwnerPreference preference = new OwnerPreference(System.nanoTime());
+    private final OwnerPreference preference;
 
     private Optional<Drain> drain = Optional.empty();
     private volatile BooleanSupplier allowed = () -> true;
 
     private record Drain(Connection connection, long timer) {}
 
-    OwnerMove(Vertx vertx, Calls calls, Runnable sendBacklog) {
+    OwnerMove(Vertx vertx, Ticker ticker, Calls calls, Runnable sendBacklog) {
         this.vertx = vertx;
+        this.ticker = ticker;
         this.calls = calls;
         this.sendBacklog = sendBacklog;
+        this.preference = new OwnerPreference(ticker.nanoTime());
     }
 
     /** May be called from any thread. */
@@ -33,7 +37,7 @@ final class OwnerMove {
 
     /** Counts a new call, and searches for the owner if that is worthwhile. */
     void admitted(Request request, Connection connection) {
-        long now = System.nanoTime();
+        long now = ticker.nanoTime();
         if (preference.searchesAfter(request, connection.roundTrip(now), now) && allowed.getAsBoolean()) {
             connection.searchOwner(() -> beginDrain(connection));
         }
@@ -51,8 +55,8 @@ final class OwnerMove {
     }
 
     private void beginDrain(Connection connection) {
-        Duration timeout = OwnerPreference.drainTimeout(connection.roundTrip(System.nanoTime()));
-        if (drain.isEmpty() && calls.areFewAndNewerThan(System.nanoTime() - timeout.toNanos())) {
+        Duration timeout = OwnerPreference.drainTimeout(connection.roundTrip(ticker.nanoTime()));
+        if (drain.isEmpty() && calls.areFewAndNewerThan(ticker.nanoTime() - timeout.toNanos())) {
             long timer = vertx.setTimer(timeout.toMillis(), late -> {
                 endDrain(connection);
                 sendBacklog.run();

@@ -6,6 +6,8 @@ import dev.carabiner.Registration;
 import dev.carabiner.internal.base.text.OwnJson;
 import dev.carabiner.internal.holder.lease.ClientOwner;
 import dev.carabiner.internal.holder.lease.Outage;
+import dev.carabiner.internal.ports.Ticker;
+import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.protocol.BadRequests;
 import dev.carabiner.internal.protocol.EntityArgs;
 import dev.carabiner.internal.protocol.LeavingEvent;
@@ -14,9 +16,7 @@ import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.RequestFrame;
 import dev.carabiner.internal.protocol.WelcomeDocument;
 import dev.carabiner.internal.vertx.CallerPromise;
-import dev.carabiner.internal.vertx.ContextTimers;
 import dev.carabiner.internal.vertx.Contexts;
-import dev.carabiner.internal.vertx.SystemTicker;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -55,6 +55,8 @@ final class ReconnectingSocket {
 
     private final Vertx vertx;
     private final Context context;
+    private final Ticker ticker;
+    private final Timers timers;
     private final Optional<ClientOwner> owner;
     private final ClientOptions options;
     private final Credentials credentials;
@@ -92,24 +94,22 @@ final class ReconnectingSocket {
     private volatile Optional<Address> member = Optional.empty();
 
     ReconnectingSocket(Vertx vertx, ClientOptions options, RandomGenerator random) {
-        this(vertx, options, new Credentials(options, Optional.empty()), random);
+        this(LinkLoop.of(vertx), options, new Credentials(options, Optional.empty()), random);
     }
 
-    ReconnectingSocket(Vertx vertx, ClientOptions options, Credentials credentials, RandomGenerator random) {
-        this.vertx = vertx;
+    ReconnectingSocket(LinkLoop loop, ClientOptions options, Credentials credentials, RandomGenerator random) {
+        this.vertx = loop.vertx();
+        this.context = loop.context();
+        this.ticker = loop.ticker();
+        this.timers = loop.timers();
         this.options = options;
         this.credentials = credentials;
-        Context caller = vertx.getOrCreateContext();
-        this.owner = Optional.ofNullable(caller.get(ClientOwner.class));
-        // A context of its own, which does not close with any other: the timers and sockets of a
-        // verticle's context end with that verticle, and those of other contexts end while Vert.x
-        // closes, when the client still has leases to release.
-        this.context = owner.isPresent() ? caller : Contexts.createLasting(vertx);
+        this.owner = Optional.ofNullable(context.get(ClientOwner.class));
         this.calls = new Calls(options.inFlight());
-        this.move = new OwnerMove(vertx, calls, this::sendBacklog);
+        this.move = new OwnerMove(vertx, ticker, calls, this::sendBacklog);
         this.watcher = new Watcher(
                 vertx,
-                (op, args, outcome) -> admit(new Request(op, args, System.nanoTime(), outcome), false),
+                (op, args, outcome) -> admit(new Request(op, args, ticker.nanoTime(), outcome), false),
                 this::dispatch);
         this.rotation = new AddressRotation(
                 options.addresses().stream().map(Address::parse).toList(), random);
@@ -122,19 +122,13 @@ final class ReconnectingSocket {
     Future<Void> open() {
         context.runOnContext(now -> {
             if (over.isEmpty()) {
-                downNanos = System.nanoTime();
+                downNanos = ticker.nanoTime();
                 countedUntilNanos = downNanos;
                 // Created on this context, so that its sockets belong to it too.
-                connection = Optional.of(new Connection(
-                        vertx,
-                        new SystemTicker(),
-                        new ContextTimers(context),
-                        options,
-                        credentials,
-                        rotation,
-                        new ConnectionEvents()));
+                connection = Optional.of(
+                        new Connection(vertx, ticker, timers, options, credentials, rotation, new ConnectionEvents()));
                 if (over.isEmpty()) {
-                    tickTimer = vertx.setPeriodic(TICK_INTERVAL_MILLIS, tick -> tick(System.nanoTime()));
+                    tickTimer = vertx.setPeriodic(TICK_INTERVAL_MILLIS, tick -> tick(ticker.nanoTime()));
                 } else {
                     connection.map(Connection::close).ifPresent(done -> {}); // The first attempt has ended the link.
                 }
@@ -264,7 +258,7 @@ final class ReconnectingSocket {
 
     private Future<JsonObject> call(String op, JsonObject own, Watcher.Polling polling) {
         CallerPromise<JsonObject> response = CallerPromise.here(vertx);
-        long now = System.nanoTime();
+        long now = ticker.nanoTime();
         return response.completedBy(context, () -> {
             Request.Outcome outcome = watcher.following(op, own, polling, new CallerOutcome(response));
             admit(new Request(op, own, now, outcome), true);
@@ -304,9 +298,9 @@ final class ReconnectingSocket {
             sendBacklog();
         } else {
             // A call that can never be sent fails now, and not when there is a socket.
-            Optional<String> unused = messageOrRefuse(id, request, System.nanoTime());
+            Optional<String> unused = messageOrRefuse(id, request, ticker.nanoTime());
             if (request.acquires() || request.renews() || request.isForCounter()) {
-                connection.ifPresent(down -> down.reconnectSoon(System.nanoTime()));
+                connection.ifPresent(down -> down.reconnectSoon(ticker.nanoTime()));
             }
         }
     }
@@ -335,7 +329,7 @@ final class ReconnectingSocket {
     }
 
     private void send(long id, Request request) {
-        long now = System.nanoTime();
+        long now = ticker.nanoTime();
         if (request.isTooLateToSendAt(now)) {
             calls.remove(id).ifPresent(this::giveUp);
             return;
@@ -395,7 +389,7 @@ final class ReconnectingSocket {
             sendBacklog();
             watcher.startAgain();
             if (!opened.tryComplete()) {
-                reconnectedNanos = Optional.of(System.nanoTime());
+                reconnectedNanos = Optional.of(ticker.nanoTime());
                 if (!expectsWelcome || connection.filter(Connection::isWelcomed).isPresent()) {
                     notifyReconnect();
                 }
@@ -411,13 +405,13 @@ final class ReconnectingSocket {
         @Override
         public MemberSocket.Listener leaving(LeavingEvent event) {
             return new DrainingSocket(
-                    calls, calls.drain(Set.copyOf(event.begun())), ReconnectingSocket.this::sendBacklog);
+                    ticker, calls, calls.drain(Set.copyOf(event.begun())), ReconnectingSocket.this::sendBacklog);
         }
 
         @Override
         public void down(CloseReason closeReason) {
             member = Optional.empty();
-            downNanos = System.nanoTime();
+            downNanos = ticker.nanoTime();
             disconnectListeners.forEach(Runnable::run);
             calls.removeUnrepeatable()
                     .forEach(call ->
@@ -473,17 +467,17 @@ final class ReconnectingSocket {
 
         @Override
         public Boolean result(ServerMessage.Result message) {
-            calls.removeServed(message.id(), System.nanoTime()).ifPresent(call -> call.succeed(message.result()));
+            calls.removeServed(message.id(), ticker.nanoTime()).ifPresent(call -> call.succeed(message.result()));
             return false;
         }
 
         @Override
         public Boolean failure(ServerMessage.Failure message) {
             Optional<Request> refused =
-                    message.id().flatMap(id -> calls.removeRefused(id, message.failure(), System.nanoTime()));
+                    message.id().flatMap(id -> calls.removeRefused(id, message.failure(), ticker.nanoTime()));
             refused.ifPresent(call -> call.refuse(message.failure()));
             if (message.failure().code() == ErrorCode.UNAVAILABLE
-                    && refused.filter(call -> call.hasTimedOutAt(System.nanoTime()))
+                    && refused.filter(call -> call.hasTimedOutAt(ticker.nanoTime()))
                             .isPresent()) {
                 connection.ifPresent(current -> current.leave("it has not renewed a lease in time"));
             }
@@ -573,7 +567,7 @@ final class ReconnectingSocket {
     }
 
     private void undo(JsonObject lease) {
-        admit(new Request(Op.LOCK_CANCEL.label(), lease, System.nanoTime(), Request.IGNORED), false);
+        admit(new Request(Op.LOCK_CANCEL.label(), lease, ticker.nanoTime(), Request.IGNORED), false);
     }
 
     /**
