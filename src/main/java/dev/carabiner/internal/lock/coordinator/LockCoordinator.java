@@ -86,8 +86,8 @@ public final class LockCoordinator {
         this.capacity = new Capacity(ticker, settings.waitersPerMember(), memory);
         this.backlog = new AcquireBacklog(ticker, timers, settings, router, this::onAdmitted);
         this.observer = ports.observer();
-        this.reclaimer = new WaitReclaimer(
-                ports, router, entries.values(), settings.limits().bulk());
+        this.reclaimer =
+                new WaitReclaimer(ports, router, queued, settings.limits().bulk());
     }
 
     public void start() {

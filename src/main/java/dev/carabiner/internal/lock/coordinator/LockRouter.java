@@ -2,11 +2,10 @@ package dev.carabiner.internal.lock.coordinator;
 
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.LockSettings;
-import dev.carabiner.internal.lock.Shards;
+import dev.carabiner.internal.lock.messages.MemberMessage;
 import dev.carabiner.internal.lock.messages.MemberSender;
 import dev.carabiner.internal.lock.rules.AttemptId;
 import dev.carabiner.internal.lock.rules.LockCommand;
-import dev.carabiner.internal.ports.RingView;
 import dev.carabiner.internal.ports.SharedRing;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -121,10 +120,21 @@ public final class LockRouter {
     }
 
     /** Redirects the calls whose shard has a new owner. */
-    public void ringChanged(RingView view) {
-        for (Call call : new ArrayList<>(inFlight.keySet())) {
-            Shards.owner(view, call.target().shard()).ifPresent(owner -> call.onOwner(owner.id()));
-        }
+    public void ringChanged() {
+        new ArrayList<>(inFlight.keySet()).forEach(this::redirect);
+    }
+
+    /** The same before the ring has arrived, which would have to come from a leader that is busy with its claims. */
+    public void onClaimed(MemberMessage.Claimed claim) {
+        routes.get(claim.shard()).claimedBy(claim.owner(), claim.ringVersion());
+        inFlight.keySet().stream()
+                .filter(call -> call.target().shard() == claim.shard())
+                .toList()
+                .forEach(this::redirect);
+    }
+
+    private void redirect(Call call) {
+        ownerOf(call.target().shard()).ifPresent(call::onOwner);
     }
 
     /** Retries the calls whose attempt or reply may have been lost with the connection. */

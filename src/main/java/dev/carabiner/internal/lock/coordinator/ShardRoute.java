@@ -32,6 +32,8 @@ final class ShardRoute {
     boolean closed;
     private Optional<String> owner = Optional.empty();
     private @Nullable RingView viewOfOwner;
+    /** The version of the ring under which a member has last announced its claim. */
+    private long claimedVersion;
 
     ShardRoute(int shard, LockPorts ports, SharedRing ring, CommandOutbox outbox) {
         this.shard = shard;
@@ -40,15 +42,23 @@ final class ShardRoute {
         this.outbox = outbox;
     }
 
-    /** Returns the id of the member that owns the shard according to the ring. */
+    /** Returns the id of the member that owns the shard according to the ring, or to a newer claim. */
     @SuppressWarnings("ReferenceEquality") // A view is immutable, and comparing two costs more than a lookup.
     Optional<String> owner() {
         RingView view = ring.view();
-        if (view != viewOfOwner) {
+        if (view != viewOfOwner && view.version() >= claimedVersion) {
             viewOfOwner = view;
             owner = Shards.owner(view, shard).map(member -> member.id());
         }
         return owner;
+    }
+
+    /** Takes the word of a member with a newer ring. If it is wrong, it replies {@code moved}. */
+    void claimedBy(String member, long ringVersion) {
+        if (ringVersion > Math.max(claimedVersion, ring.view().version())) {
+            claimedVersion = ringVersion;
+            owner = Optional.of(member);
+        }
     }
 
     /** Whether the shard has no owner, or its owner has replied to no attempt for {@code time}. */

@@ -8,12 +8,11 @@ import dev.carabiner.internal.ports.Ticker;
 import dev.carabiner.internal.ports.Timers;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Reclaims the waits of this coordinator: every 2 s, it sends the owner of each shard the waits
@@ -27,7 +26,7 @@ public final class WaitReclaimer {
     private final LockRouter router;
     private final Ticker ticker;
     private final Timers timers;
-    private final Collection<PendingAcquire> entries;
+    private final QueuedAcquires queued;
     private final int bulk;
 
     // Owned by the coordination context.
@@ -36,15 +35,14 @@ public final class WaitReclaimer {
     private boolean closed;
 
     /**
-     * @param entries a live view of the acquires that are pending at the coordinator
      * @param bulk how many waits to reclaim in one iteration of the event loop; more would hold up
      *     all other work
      */
-    WaitReclaimer(LockPorts ports, LockRouter router, Collection<PendingAcquire> entries, int bulk) {
+    WaitReclaimer(LockPorts ports, LockRouter router, QueuedAcquires queued, int bulk) {
         this.router = router;
         this.ticker = ports.ticker();
         this.timers = ports.timers();
-        this.entries = entries;
+        this.queued = queued;
         this.bulk = bulk;
     }
 
@@ -84,13 +82,9 @@ public final class WaitReclaimer {
     }
 
     private Map<Integer, List<PendingAcquire>> waiting() {
-        Map<Integer, List<PendingAcquire>> byShard = new TreeMap<>();
-        for (PendingAcquire entry : entries) {
-            if (isWaiting(entry)) {
-                byShard.computeIfAbsent(entry.shard, shard -> new ArrayList<>()).add(entry);
-            }
-        }
-        return byShard;
+        return queued.all()
+                .filter(this::isWaiting)
+                .collect(Collectors.groupingBy(entry -> entry.shard, TreeMap::new, Collectors.toList()));
     }
 
     /**
@@ -102,7 +96,7 @@ public final class WaitReclaimer {
         round.add(
                 shard,
                 Optional.of(owner),
-                entries.stream()
+                queued.all()
                         .filter(entry -> entry.shard == shard && isWaiting(entry))
                         .toList());
         round.send();

@@ -305,7 +305,7 @@ public final class LockMember {
         lanes.forEach(ShardLane::ringChanged);
         // Reclaims go first, so that older waits reach a new owner before the retried acquires.
         coordinator.ringChanged();
-        router.ringChanged(view);
+        router.ringChanged();
         watches.ringChanged(view);
     }
 
@@ -394,6 +394,7 @@ public final class LockMember {
             // This reclaim is sent even without waits, so that the reclaim period can end early.
             coordinator.reclaimer().reclaimWaitsOf(message.owner(), message.shard());
             watches.sendInterestTo(message.owner());
+            lane(message.shard()).ifPresent(known -> router.onClaimed(message));
             return true;
         }
 

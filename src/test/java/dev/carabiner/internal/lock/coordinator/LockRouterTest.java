@@ -73,7 +73,7 @@ final class LockRouterTest {
 
     private void owner(long version, String id) {
         ring.show(ManualRing.viewOf(version, List.of(id), List.of()));
-        router.ringChanged(ring.view());
+        router.ringChanged();
         time.settle();
     }
 
