@@ -95,7 +95,8 @@ export class FailoverPolicy {
     if (this.#sendProbe && !this.#probe && (this.#inDoubt || isLateBy(PROBE_DELAY))) {
       this.#probe = { id: this.#sendProbe(), sentAt: now };
     }
-    return isLateBy(this.#limits(now).late) || sent.some(call => hasTimedOut(call, now));
+    const risksLease = this.#failedProbes > 0 && sent.some(call => call.timeout && now - call.sentAt > PROBE_DELAY);
+    return risksLease || isLateBy(this.#limits(now).late) || sent.some(call => hasTimedOut(call, now));
   }
 
   /** @param {number} now */

@@ -259,6 +259,13 @@ final class Calls {
                         && !window.holdsBack(call.getKey().id()));
     }
 
+    /** Whether the response to a renewal is late, so that a lease is at stake. */
+    boolean anyRenewalLateAt(long nowNanos) {
+        return renewals > 0
+                && pending.values().stream()
+                        .anyMatch(call -> call.renews() && call.isOverdueAt(nowNanos, HealthProbe.DELAY));
+    }
+
     /** Whether a call was sent over the current socket, and has no response yet. */
     boolean anyInFlight() {
         return pending.size() > window.backlog();

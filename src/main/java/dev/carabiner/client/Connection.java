@@ -482,6 +482,8 @@ final class Connection implements MemberSocket.Listener {
         if (calls.anyOverdueAt(
                 nowNanos, isMerelySlow(nowNanos) ? Request.SLOW_MEMBER_TIMEOUT : Request.SILENCE_TIMEOUT)) {
             leave("it is not responding");
+        } else if (probe.hasFailed() && rotation.hasOthers() && calls.anyRenewalLateAt(nowNanos)) {
+            leave("it has no quorum, and a renewal is late");
         } else if (takesTimeouts() && probe.takeRequest(nowNanos)) {
             send(HealthProbe.REQUEST);
         }

@@ -54,6 +54,11 @@ final class HealthProbe {
         failures = healthy ? 0 : failures + 1;
     }
 
+    /** Whether the last response was a failure. */
+    boolean hasFailed() {
+        return failures > 0;
+    }
+
     /** Whether nothing shows that the member is cut off or stuck. */
     boolean trustsMemberAt(long nowNanos) {
         return failures < FAILURE_LIMIT && (!inFlight || wasSentWithin(TIMEOUT, nowNanos));

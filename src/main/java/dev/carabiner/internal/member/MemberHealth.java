@@ -10,6 +10,7 @@ import dev.carabiner.internal.protocol.LockFailures;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -71,13 +72,22 @@ final class MemberHealth {
     /** Unlike readiness, this also fails when no other member would do better. */
     Duration requireQuorumContact() {
         Duration age = Duration.ofNanos(ticker.nanoTime() - contactNanos);
-        if (raft.get().isLost() || age.compareTo(CONTACT_TIMEOUT) > 0) {
+        if (isCutOff(raft.get()) || age.compareTo(CONTACT_TIMEOUT) > 0) {
             throw LockFailures.unavailable("this member last reached a quorum " + age.toSeconds() + " s ago");
         }
         if (ring.view().lockRing().isEmpty()) {
             throw LockFailures.unavailable("the ring has too few active members");
         }
         return age;
+    }
+
+    /** A leader that was paused or cut off learns only seconds later that it no longer leads. */
+    private boolean isCutOff(RaftStatus status) {
+        return status.isLost()
+                || status.group()
+                        .filter(group -> group.leader().equals(Optional.of(ownId))
+                                && 2 * status.members() <= group.voters().size())
+                        .isPresent();
     }
 
     private Future<Finding> find() {
