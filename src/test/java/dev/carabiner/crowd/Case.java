@@ -101,7 +101,9 @@ enum Case {
         return Duration.ofSeconds(
                 switch (this) {
                     case HELD_PAUSE -> 5;
-                    case BURST_PAUSE, BURST_KILL, BURST_SIGTERM, ROLLING_RESTART -> 10;
+                    // After the stall, the bystander is one of 31 busy connections until the burst has been served.
+                    case BURST_PAUSE, BURST_KILL, BURST_SIGTERM -> 30;
+                    case ROLLING_RESTART -> 10;
                     default -> 3;
                 });
     }
