@@ -144,6 +144,7 @@ final class CrowdRun {
                 begin("restart of n" + i);
                 processes.end(i, "TERM");
                 processes.startMember(i);
+                processes.member(i).awaitStart(Processes.TIMEOUT);
                 processes.awaitWhole();
             }
             take("renew", "crowd");
