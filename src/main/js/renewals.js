@@ -1,7 +1,7 @@
 /** The renewals of all leases of a client. */
 
 const RENEWALS_PER_TTL = 3;
-/** Shorter leases go alone and at once: the response for several takes 2 s if one owner is silent. */
+/** Shorter leases go alone and at once: the response for several waits for the slowest owner. */
 const BULK_TTL = 5_000;
 /** The most leases that a member accepts in one request. */
 const BULK_LIMIT = 1_000;
@@ -14,7 +14,7 @@ const LONGEST_RENEW_TIMEOUT = 8_000;
 const LEAST_RENEWING = 256;
 const MOST_RENEWING = 4_096;
 const RENEWING_REQUESTS_LIMIT = 512;
-/** A slower response halves the window: members give up after 1.8 s, and the work is then wasted. */
+/** A slower response halves the window: in a long queue at the owner, no urgent renewal can pass. */
 const SLOW_RESPONSE = 1_000;
 /** The time between two leases that are renewed only because the connection is new. */
 const RECONNECT_INTERVAL = 2;

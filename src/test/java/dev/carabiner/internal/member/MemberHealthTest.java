@@ -8,6 +8,7 @@ import dev.carabiner.internal.ports.ManualTime;
 import dev.carabiner.internal.ports.RaftStatus;
 import dev.carabiner.internal.ports.RaftStatus.State;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -16,9 +17,10 @@ final class MemberHealthTest {
     private final ManualTime time = new ManualTime();
     private final ManualRing ring = new ManualRing();
     private State state = State.WHOLE;
+    private Optional<RaftStatus.Group> group = Optional.empty();
     private boolean leaving;
     private final MemberHealth health =
-            new MemberHealth("m1", () -> new RaftStatus(state, 1, 3, 0, "", Optional.empty(), List.of()), ring, time);
+            new MemberHealth("m1", () -> new RaftStatus(state, 1, 3, 0, "", group, List.of()), ring, time);
 
     private void joinRingOf(String... owners) {
         ring.show(ManualRing.viewOf(1, List.of(owners), List.of()));
@@ -114,5 +116,16 @@ final class MemberHealthTest {
     void obstacles_noActiveMember_saySo() {
         assertThat(MemberHealth.obstacles(ManualRing.viewOf(3, List.of(), List.of("m1")), "m1"))
                 .containsExactly("the ring has too few active members");
+    }
+
+    @Test
+    void quorumContact_ofALeaderThatHearsNoMajority_isRefusedAtOnce() {
+        joinRingOf("m1");
+        List<String> voters = List.of("m1", "m2", "m3");
+        state = State.DEGRADED;
+        group = Optional.of(new RaftStatus.Group(
+                "g", 1, Instant.EPOCH, voters, List.of(), List.of(), voters, List.of(), List.of(), Optional.of("m1")));
+
+        assertThatThrownBy(health::requireQuorumContact).hasMessageContaining("quorum");
     }
 }

@@ -402,4 +402,22 @@ class MeshIT {
 
         awaitConnected(early, "late");
     }
+
+    @Test
+    void consensusMessage_onABusyLoop_leavesBeforeTheLoopIsFree() throws Exception {
+        MeshEnd a = member("a");
+        MeshEnd b = member("b");
+        b.connectTo("a", a);
+        awaitConnected(a, "b");
+
+        // The loop stays in this one task until a message has arrived.
+        List<String> arrived = a.run(() -> {
+            awaitUntil(
+                    "a message",
+                    () -> a.mesh().send("b", Traffic.CONSENSUS, Buffer.buffer("vote")) && !b.messages.isEmpty());
+            return List.copyOf(b.messages);
+        });
+
+        assertThat(arrived).startsWith("a CONSENSUS vote");
+    }
 }

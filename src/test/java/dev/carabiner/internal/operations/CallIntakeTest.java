@@ -36,4 +36,13 @@ final class CallIntakeTest {
         assertThat(run).hasSize(2_003).endsWith("acquire a1999", "release a1999", "close");
         assertThat(time.pendingMillis()).isEmpty();
     }
+
+    @Test
+    void healthCheck_passesABurst() {
+        IntStream.range(0, 2_000).forEach(i -> take("acquire", "a" + i));
+
+        intake.submit("cluster.health", JsonObject.of(), () -> run.add("health"));
+
+        assertThat(run).endsWith("acquire a511", "health");
+    }
 }

@@ -5,10 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.carabiner.internal.lock.messages.MemberMessage;
 import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.lock.service.LockTestCluster;
+import dev.carabiner.internal.protocol.RenewAllArgs;
 import dev.carabiner.internal.protocol.RenewArgs;
 import dev.carabiner.internal.protocol.Renewed;
+import dev.carabiner.internal.protocol.RenewedAll;
+import dev.carabiner.internal.values.FencingToken;
 import dev.carabiner.internal.values.LeaseId;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -55,5 +61,32 @@ final class SessionLeasesTest {
         cluster.time.passMillis(1_500);
         assertThat(cluster.holders()).containsExactly("a");
         assertThat(renewal.succeeded()).isTrue();
+    }
+
+    @Test
+    void renewals_atASlowOwner_outlastTwoSecondsOnlyWithATimeout() {
+        FencingToken token = cluster.hold("m2", "a").token();
+        JsonObject lease = JsonObject.of("lock", "L", "leaseId", "a", "token", token.value());
+        cluster.delay(Duration.ofMillis(1_500));
+
+        Future<Renewed> usual = renew(leases, "a");
+        Future<Renewed> single = leases.renew(
+                new RenewArgs(
+                        LockTestCluster.LOCK,
+                        new LeaseId("a"),
+                        Optional.of(token),
+                        Optional.empty(),
+                        Duration.ofSeconds(5)),
+                Principal.ANYBODY);
+        Future<RenewedAll> bulk = leases.renewAll(
+                RenewAllArgs.parse(JsonObject.of("leases", JsonArray.of(lease), "timeout", 5_000)),
+                Principal.ANYBODY,
+                lock -> Optional.empty());
+        cluster.time.passMillis(2_000);
+        assertThat(usual.failed()).isTrue();
+        cluster.time.passMillis(1_100);
+
+        assertThat(single.succeeded()).isTrue();
+        assertThat(bulk.result().outcomes()).containsExactly(new RenewedAll.Succeeded(10_000));
     }
 }

@@ -27,6 +27,8 @@ public final class ScriptedRegister implements Register {
     private @Nullable Buffer value;
     private Runnable beforeWrite = () -> {};
     private int readCount;
+    private Duration delay = Duration.ofMillis(1);
+    private Optional<Buffer> replica = Optional.empty();
 
     public ScriptedRegister(ManualTime time) {
         this.time = time;
@@ -94,6 +96,21 @@ public final class ScriptedRegister implements Register {
         apply(ShardStateCodec.encode(state, Format.NEWEST));
     }
 
+    /** Lets each call take so long from now on. */
+    public void delay(Duration each) {
+        delay = each;
+    }
+
+    /** Makes the present value the one that a leader knows without a read. */
+    public void replicate() {
+        replica = Optional.ofNullable(copy(value));
+    }
+
+    @Override
+    public Optional<Buffer> peek() {
+        return replica;
+    }
+
     public void lose() {
         value = null;
     }
@@ -158,7 +175,7 @@ public final class ScriptedRegister implements Register {
     }
 
     private void soon(Runnable action) {
-        Timers.Timer unused = time.after(Duration.ofMillis(1), action);
+        Timers.Timer unused = time.after(delay, action);
     }
 
     @CanIgnoreReturnValue

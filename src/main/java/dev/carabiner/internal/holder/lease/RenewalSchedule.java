@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * request, and so stay together. Runs on the holder's context.
  */
 public final class RenewalSchedule {
-    /** Shorter leases are renewed singly: a bulk response takes 2 s if one owner is silent. */
+    /** Shorter leases are renewed singly: a bulk response waits for the slowest owner. */
     private static final long BULK_TTL_MILLIS = 5_000;
 
     private static final int RENEWALS_PER_TTL = 3;
@@ -35,7 +35,7 @@ public final class RenewalSchedule {
     private static final int MAX_WINDOW = 4_096;
     private static final int REQUEST_LIMIT = 512;
 
-    /** A slower response halves the window: members give up after 1.8 s, and the work is then wasted. */
+    /** A slower response halves the window: in a long queue at the owner, no urgent renewal can pass. */
     private static final Duration SLOW_RESPONSE = Duration.ofSeconds(1);
 
     /** The time between two leases that are renewed only because the connection is new. */

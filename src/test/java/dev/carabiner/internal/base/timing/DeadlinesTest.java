@@ -8,6 +8,8 @@ import dev.carabiner.internal.ports.ManualTime;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class DeadlinesTest {
@@ -66,5 +68,37 @@ class DeadlinesTest {
         assertThat(deadlines.within(LIMIT, "read", call.future()).cause()).isSameAs(why);
         assertThat(time.pendingMillis()).isEmpty();
         call.complete("late");
+    }
+
+    @Test
+    void hedged_whenEachReadIsLate_takesTheFirstAnswer() {
+        List<Promise<String>> reads = new ArrayList<>();
+        Future<String> value = hedged(reads);
+        time.passMillis(250);
+
+        reads.get(0).complete("late");
+
+        assertThat(value.result()).isEqualTo("late");
+        assertThat(reads).hasSize(3);
+        assertThat(time.pendingMillis()).isEmpty();
+    }
+
+    @Test
+    void hedged_withoutAnyAnswer_failsAfterFiveAttempts() {
+        List<Promise<String>> reads = new ArrayList<>();
+        Future<String> value = hedged(reads);
+
+        time.passMillis(1_000);
+
+        assertThat(value.cause()).hasMessage("read: no response within 500 ms");
+        assertThat(reads).hasSize(5);
+    }
+
+    private Future<String> hedged(List<Promise<String>> reads) {
+        return deadlines.hedged(LIMIT, "read", () -> {
+            Promise<String> read = Promise.promise();
+            reads.add(read);
+            return read.future();
+        });
     }
 }

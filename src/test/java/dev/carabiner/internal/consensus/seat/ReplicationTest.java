@@ -235,4 +235,18 @@ class ReplicationTest {
         propose(replication, READ);
         assertThat(sentWithin(Duration.ZERO)).isEmpty();
     }
+
+    @Test
+    void lastAppend_isRepeatedOnlyIfMicroRaftIsLate() {
+        Replication replication = leading("b", "c");
+        replication.offer("b", appendAfter(3));
+        assertThat(sentWithin(Seat.ELECTION_TIMEOUT)).containsExactly("b[]");
+
+        replication.repeatIfLate("b");
+        assertThat(sentWithin(Duration.ofMillis(1))).isEmpty();
+        replication.repeatIfLate("b");
+        replication.repeatIfLate("b");
+
+        assertThat(sent).containsExactly("b[]");
+    }
 }

@@ -318,12 +318,10 @@ final class LockRouterTest {
         owner(1, "m1");
         LeaseKey own = LockTestCluster.key("own");
         IntStream.range(0, 2_000).forEach(i -> call(CallTarget.release(0, LockTestCluster.key("r" + i)), "flood"));
-        call(CallTarget.release(0, own), "downgrade");
-        call(CallTarget.renewal(0, List.of(LockTestCluster.key("other"), own)), "renewal");
         int sent = commands().size();
 
-        answer(1, REPLY);
-        answer(2, REPLY);
+        call(CallTarget.release(0, own), "downgrade");
+        call(CallTarget.renewal(0, List.of(LockTestCluster.key("other"), own)), "renewal");
         time.settle();
 
         assertThat(commands().subList(sent, commands().size()))
@@ -388,5 +386,19 @@ final class LockRouterTest {
         call(60_000).abandon();
 
         assertThat(asks).extracting(Commands::closedBelow).containsExactly(reclaim.number(), number(1));
+    }
+
+    @Test
+    void renewals_besideAFullWindow_haveABoundedReserve() {
+        owner(1, "m1");
+        IntStream.range(0, 2_000).forEach(i -> call(CallTarget.release(0, LockTestCluster.key("r" + i)), "flood"));
+        int sent = commands().size();
+
+        IntStream.range(0, 2_000)
+                .forEach(i -> call(CallTarget.renewal(0, List.of(LockTestCluster.key("k" + i))), "renewal"));
+        answer(sent + 1, REPLY);
+        time.settle();
+
+        assertThat(commands()).hasSize(sent + LockLimits.DEFAULT.window() + 1);
     }
 }

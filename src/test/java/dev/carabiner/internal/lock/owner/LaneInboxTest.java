@@ -14,6 +14,7 @@ import dev.carabiner.internal.values.LeaseRequest;
 import dev.carabiner.internal.values.LockMode;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -153,5 +154,27 @@ final class LaneInboxTest {
         rounds.forEach(this::offer);
 
         assertThat(inbox.next(1_000)).isEqualTo(rounds);
+    }
+
+    @Test
+    void next_ofANewOwner_takesRenewalsFirst_andThenBatchesThatDouble() {
+        IntStream.range(0, 20).forEach(i -> offer(release("r" + i)));
+        LockCommand behindItsRelease = renewal("r19");
+        LockCommand renewal = renewal("other");
+        LockCommand reclaim = new LockCommand.Reclaim(next(), new MessagePart(0, 1), List.of());
+        List.of(behindItsRelease, renewal, reclaim).forEach(this::offer);
+
+        inbox.startSlowly();
+
+        assertThat(inbox.next(1_000)).hasSize(6).endsWith(renewal, reclaim);
+        assertThat(inbox.next(1_000)).hasSize(8);
+        assertThat(inbox.next(1_000)).hasSize(9).endsWith(behindItsRelease);
+        IntStream.range(0, 100).forEach(i -> offer(release("later" + i)));
+        assertThat(inbox.next(1_000)).hasSize(100);
+    }
+
+    private LockCommand renewal(String id) {
+        return new LockCommand.Renew(
+                next(), LockTestCluster.key(id), Optional.empty(), OptionalLong.empty(), Principal.ANYBODY);
     }
 }

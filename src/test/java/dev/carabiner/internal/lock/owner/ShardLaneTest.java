@@ -627,4 +627,58 @@ final class ShardLaneTest {
         return new MemberMessage.Commands(
                 1, "m2", ackedBelow, List.of(new MemberMessage.Commands.ShardCommand(0, command)));
     }
+
+    @Test
+    void claimAndRenewal_whenEachAnswerOfTheRegisterIsLate_succeed() {
+        LockTestCluster cluster = LockTestCluster.served("m2");
+        cluster.hold("m2", "a");
+        cluster.register.delay(Duration.ofMillis(1_700));
+
+        cluster.kill("m1");
+        cluster.ring(2, List.of("m2"), List.of());
+        cluster.time.passMillis(4_000);
+        Future<LockReply> renewal = cluster.renew("m2", "a");
+        cluster.time.passMillis(1_800);
+
+        assertThat(renewal.result()).isInstanceOf(LockReply.Renewed.class);
+    }
+
+    @Test
+    void claim_ofALeaderWhoseNewRingLacksTheOwner_needsNoRead() {
+        LockTestCluster cluster = LockTestCluster.served("m2");
+        cluster.register.replicate();
+        int reads = cluster.register.readCount();
+
+        cluster.kill("m1");
+        cluster.ring(2, List.of("m2"), List.of());
+        cluster.time.passMillis(100);
+
+        assertThat(cluster.member("m2").serving()).isOne();
+        assertThat(cluster.register.readCount()).isEqualTo(reads);
+    }
+
+    @Test
+    void claim_fromAnOutdatedReplica_keepsTheLaterLeases() {
+        LockTestCluster cluster = LockTestCluster.served("m2");
+        cluster.register.replicate();
+        cluster.hold("m2", "a");
+
+        cluster.kill("m1");
+        cluster.ring(2, List.of("m2"), List.of());
+        cluster.time.passMillis(1_000);
+
+        assertThat(cluster.now(cluster.renew("m2", "a"))).isInstanceOf(LockReply.Renewed.class);
+    }
+
+    @Test
+    void claim_redirectsTheCallsOfAMemberThatLacksTheNewRing() {
+        LockTestCluster cluster = LockTestCluster.served("m2", "m3");
+        cluster.hold("m3", "a");
+        cluster.kill("m1");
+        Future<LockReply> renewal = cluster.renew("m3", "a");
+
+        cluster.ring("m2", ManualRing.viewOf(2, List.of("m2"), List.of("m3")));
+
+        assertThat(cluster.now(renewal)).isInstanceOf(LockReply.Renewed.class);
+    }
 }

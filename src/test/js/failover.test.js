@@ -1,0 +1,81 @@
+/** Tests that the client stays with a slow member, and leaves one that is cut off or stuck. */
+
+import assert from 'node:assert/strict';
+import { afterEach, test } from 'node:test';
+import { connect } from '../../main/js/client.js';
+import { Members, settle, time, watched } from './member.js';
+
+let members;
+let client;
+
+const healthy = () => ({ contact: 0 });
+const silent = () => undefined;
+const refusing = () => {
+  throw 'unavailable';
+};
+
+/** Connects to a member that answers these operations so. Later members work. */
+async function connectTo(answers, features = ['cluster.health', 'renew.timeout']) {
+  members = new Members();
+  members.ttl = 10_000;
+  members.welcome = { ...members.welcome, features };
+  for (const [op, answer] of Object.entries(answers)) {
+    const usual = members.on[op] ?? healthy;
+    members.on[op] = (args, socket) => (socket === members.sockets[0] ? answer : usual)(args);
+  }
+  client = connect(['http://a:8080', 'http://b:8080'], { WebSocket: members.WebSocket });
+  await settle();
+}
+
+async function pollFor(millis) {
+  for (let passed = 0; passed < millis; passed += 500) {
+    watched(client.call('lock.get', { lock: 'a' }));
+    await time.pass(500);
+  }
+}
+
+afterEach(async () => {
+  const closed = client.close();
+  await time.pass(15_000);
+  await closed;
+});
+
+for (const answer of [silent, refusing]) {
+  test(`a ${answer.name} member with a quorum is kept, but not for ever`, async () => {
+    await connectTo({ 'lock.get': answer, 'cluster.health': healthy });
+
+    await pollFor(6_000);
+    assert.equal(members.sockets.length, 1);
+    await pollFor(3_000);
+    assert.equal(members.sockets.length, 2);
+  });
+
+  test(`a member whose health check is ${answer.name} is left`, async () => {
+    await connectTo({ 'lock.get': silent, 'cluster.health': answer });
+
+    await pollFor(5_000);
+    assert.equal(members.sockets.length, 2);
+  });
+}
+
+for (const health of [healthy, silent, refusing]) {
+  test(`a lease of 10 s outlives a member that renews nothing, and whose health check is ${health.name}`, async () => {
+    await connectTo({ 'lock.renew': silent, 'cluster.health': health });
+    const lease = await client.locks.acquire('a', { ttl: 10_000 });
+
+    await time.pass(12_000);
+
+    assert.equal(members.asked('lock.renew')[0].args.timeout, 5_000);
+    assert.equal(lease.signal.aborted, false);
+  });
+}
+
+test('a member of an older release gets neither a timeout nor a probe', async () => {
+  await connectTo({ 'lock.renew': silent }, ['cluster.health']);
+  await client.locks.acquire('a', { ttl: 10_000 });
+
+  await time.pass(8_000);
+
+  assert.equal(members.sockets.length, 2);
+  assert.equal(members.requests.some(({ op, args }) => op === 'cluster.health' || args?.timeout), false);
+});
