@@ -149,13 +149,13 @@ export class RenewalSchedule {
     this.#sendDue();
   }
 
-  /** @returns {number} room for the renewals of one second. With less, slow responses alone would end leases. */
+  /** @returns {number} room for the renewals of three seconds. With less, slow responses alone would end leases. */
   #leastWindow() {
     let duePerSecond = 0;
     for (const { ttl } of this.#renewals.values()) {
       duePerSecond += ttl >= BULK_TTL ? RENEWALS_PER_TTL * 1_000 / ttl : 0;
     }
-    return Math.max(LEAST_RENEWING, Math.min(MOST_RENEWING, Math.round(duePerSecond)));
+    return Math.max(LEAST_RENEWING, Math.min(MOST_RENEWING, Math.round(3 * duePerSecond)));
   }
 
   #sendDue() {

@@ -220,9 +220,12 @@ public final class RenewalSchedule {
         sendDue();
     }
 
-    /** Keeps room for the renewals of one second. With less, slow responses alone would let leases expire. */
+    /**
+     * Keeps room for the renewals of three seconds. With less, slow responses alone would delay
+     * renewals, and each that is late costs its owner two writes for a lease checkpoint.
+     */
     private int leastWindow() {
-        return (int) Math.max(MIN_WINDOW, Math.min(MAX_WINDOW, Math.round(duePerSecond)));
+        return (int) Math.max(MIN_WINDOW, Math.min(MAX_WINDOW, Math.round(3 * duePerSecond)));
     }
 
     private void sendDue() {

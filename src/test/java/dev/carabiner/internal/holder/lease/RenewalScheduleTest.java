@@ -73,7 +73,7 @@ final class RenewalScheduleTest {
     void slowResponses_shrinkTheWindow_untilTheyAreQuickAgain() {
         delay = Duration.ofMillis(1_500);
         time.passMillis(35_000);
-        assertThat(inFlight).as("the renewals of one second").isEqualTo(333);
+        assertThat(inFlight).as("the renewals of three seconds").isEqualTo(1_000);
 
         delay = Duration.ofMillis(100);
         time.passMillis(2_500);
@@ -82,7 +82,7 @@ final class RenewalScheduleTest {
 
     @Test
     void slowResponses_leaveAWindowInWhichEachLeaseIsRenewedInTime() {
-        delay = Duration.ofMillis(1_500);
+        delay = Duration.ofMillis(2_900);
         ttlMillis = 30_000;
         entries.forEach(entry -> entry.renewed(time.nanoTime(), ttlMillis));
 
@@ -103,7 +103,7 @@ final class RenewalScheduleTest {
 
         time.passMillis(35_000);
 
-        assertThat(inFlight).isEqualTo(256);
+        assertThat(inFlight).isEqualTo(500);
     }
 
     @Test
