@@ -48,18 +48,18 @@ final class MemberHealth {
         this.ticker = ticker;
     }
 
-    /** Begins the checks, which go on until the member leaves. Call this once, when it has just joined. */
-    void follow(Timers timers, BooleanSupplier leaving) {
-        note(findIn(ring.view()), timers, leaving);
+    /** Begins the checks, which go on until the member has handed over its shards. Call this once, when it has just joined. */
+    void follow(Timers timers, BooleanSupplier handedOver) {
+        note(findIn(ring.view()), timers, handedOver);
     }
 
-    private void note(Finding finding, Timers timers, BooleanSupplier leaving) {
+    private void note(Finding finding, Timers timers, BooleanSupplier handedOver) {
         long now = ticker.nanoTime();
         ready = ready.after(finding.obstacles().isEmpty(), finding.othersWork(), now);
         reasonsNotReady = ready.reasonsNotReady(finding.obstacles(), now);
         Timers.Timer unused = timers.within(finding.obstacles().isEmpty() ? CHECK_INTERVAL : RETRY_DELAY, () -> {
-            if (!leaving.getAsBoolean()) {
-                find().onSuccess(next -> note(next, timers, leaving));
+            if (!handedOver.getAsBoolean()) {
+                find().onSuccess(next -> note(next, timers, handedOver));
             }
         });
     }

@@ -37,8 +37,10 @@ import java.util.List;
  * </ol>
  */
 final class MemberLeave {
-    /** How long to wait for other members to take the shards over. */
+    /** How long to wait for other members to take the shards over. Each lease adds a millisecond, up to the limit. */
     private static final Duration HANDOVER_TIMEOUT = Duration.ofSeconds(3);
+
+    private static final Duration HANDOVER_LIMIT = Duration.ofSeconds(14);
     /** How long to wait for owners to acknowledge the coordinator's withdrawals, and for the last checkpoints. */
     private static final Duration WITHDRAWAL_TIMEOUT = Duration.ofMillis(500);
 
@@ -83,7 +85,7 @@ final class MemberLeave {
     }
 
     /**
-     * Carries out steps 1 and 2. Fails with {@code unavailable} after 5 s at most, and at once
+     * Carries out steps 1 and 2. Fails with {@code unavailable} after 16 s at most, and at once
      * without a majority, unless no other member is there to take anything over.
      */
     Future<Void> handOver() {
@@ -93,17 +95,21 @@ final class MemberLeave {
                     ? Future.succeededFuture()
                     : Future.failedFuture(LockFailures.unavailable("the cluster has no quorum"));
         }
-        return membership
-                .leave()
-                .recover(silent -> Future.failedFuture(
-                        LockFailures.unavailable("the ring register is not responding: " + silent.getMessage())))
-                .compose(left -> handedOver());
+        // A write of the ring that is merely late still takes effect, and the handover must not be cut short.
+        return membership.leave().transform(left -> handedOver()
+                .recover(late -> Future.failedFuture(
+                        left.succeeded()
+                                ? late
+                                : LockFailures.unavailable("the ring register is not responding: "
+                                        + left.cause().getMessage()))));
     }
 
     private Future<Void> handedOver() {
         CallerPromise<Void> done = CallerPromise.here(vertx);
-        long deadline = System.nanoTime() + HANDOVER_TIMEOUT.toNanos();
-        return done.completedBy(coordination(), () -> awaitIdle(deadline, 0, done));
+        return done.completedBy(coordination(), () -> {
+            Duration needed = HANDOVER_TIMEOUT.plusMillis(locks.member().stats().leases());
+            awaitIdle(System.nanoTime() + Math.min(needed.toNanos(), HANDOVER_LIMIT.toNanos()), 0, done);
+        });
     }
 
     private void awaitIdle(long deadlineNanos, int checksBefore, Completable<Void> done) {
@@ -114,8 +120,8 @@ final class MemberLeave {
             member.coordinator().reclaimer().reclaimAll();
             done.succeed();
         } else if (System.nanoTime() - deadlineNanos >= 0) {
-            done.fail(LockFailures.unavailable("shards not taken over within " + HANDOVER_TIMEOUT.toSeconds() + " s: "
-                    + member.serving() + " (the member leaves anyway)"));
+            done.fail(LockFailures.unavailable(
+                    "shards not taken over in time: " + member.serving() + " (the member leaves anyway)"));
         } else {
             int checks = 1 + checksBefore;
             if (checks % CHECKS_PER_NUDGE == 0) {

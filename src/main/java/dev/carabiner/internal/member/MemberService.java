@@ -306,7 +306,7 @@ public final class MemberService {
         LockEventsOnBus events = new LockEventsOnBus(vertx, locks.member().watches(), ClusterMember.LOCK_EVENTS);
         cluster.onLockEventConsumers(locks.coordination(), events::listenedTo);
         // Not on the coordination context: if that hangs, the checks have to find out.
-        here.health().follow(new ContextTimers(Contexts.create(vertx)), leaving::get);
+        here.health().follow(new ContextTimers(Contexts.create(vertx)), served.future()::isComplete);
         locks.coordination()
                 .runOnContext(now -> files.start(
                         locks.member().diagnosis().surveys(),
@@ -417,7 +417,7 @@ public final class MemberService {
      * active member keeps them for its own holders. Later calls get the result of the first.
      *
      * @return completes when other members serve the shards; fails with {@code unavailable} after
-     *     5 s, or at once without a quorum
+     *     16 s at most, or at once without a quorum
      */
     public Future<Void> handOver() {
         if (leaving.compareAndSet(false, true)) {
@@ -437,7 +437,7 @@ public final class MemberService {
      * until then they may hold locks, and ask for more. Vert.x starts it when it closes, so no
      * other code needs to. Later calls join the first one.
      *
-     * @return done when this member is out; takes 29 s at most once the application's verticles
+     * @return done when this member is out; takes 40 s at most once the application's verticles
      *     have stopped, of which waiting for its work may take 17 s; never fails
      */
     Future<Void> depart() {

@@ -17,6 +17,8 @@ import io.vertx.core.eventbus.ReplyFailure;
 import io.vertx.core.json.JsonObject;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 /**
@@ -26,10 +28,9 @@ import java.util.function.Supplier;
  * register and stop. A retry while the target is leaving waits for the same drain.
  */
 public final class MemberDrain {
-    /**
-     * How long to wait for the response of the target. Leaving the ring and handing over take at
-     * most 5 s, so a member that is silent for longer is unreachable.
-     */
+    /** How long the target waits for its handover before it responds. That of a large table may take longer. */
+    private static final long HANDOVER_TIMEOUT_MILLIS = 5_000;
+    /** A target that is silent for longer is unreachable. */
     private static final long RESPONSE_TIMEOUT_MILLIS = 7_000;
 
     private static final String ADDRESS = "carabiner.drain.";
@@ -135,7 +136,13 @@ public final class MemberDrain {
 
     private Future<Void> leave() {
         LOG.log(Level.INFO, "an operator is draining this member");
-        return leaving.get();
+        return leaving.get()
+                .timeout(HANDOVER_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+                .recover(cause -> Future.failedFuture(
+                        cause instanceof TimeoutException
+                                ? LockFailures.unavailable(
+                                        "shards not taken over within 5 s (the member leaves anyway)")
+                                : cause));
     }
 
     /** Stops listening for requests. */

@@ -1,6 +1,7 @@
 package dev.carabiner.internal.ports;
 
 import dev.carabiner.Member;
+import dev.carabiner.MemberState;
 import dev.carabiner.ring.HashRing;
 import java.util.List;
 import java.util.Map;
@@ -64,5 +65,16 @@ public record RingView(
     /** The active member that owns the key; empty while the ring is empty. */
     public Optional<Member> owner(String key) {
         return ring.isEmpty() ? Optional.empty() : member(ring.owner(key).name());
+    }
+
+    /**
+     * Whether this member leaves while the shards are spread, as those of a large table are. Its
+     * successors take a few at a time, and it serves the others meanwhile.
+     */
+    public boolean handsOverInTurns(String memberId) {
+        return lockOwner().isEmpty()
+                && !lockRing().isEmpty()
+                && members().stream()
+                        .anyMatch(member -> member.id().equals(memberId) && member.state() == MemberState.LEAVING);
     }
 }

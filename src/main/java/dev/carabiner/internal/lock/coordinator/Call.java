@@ -175,7 +175,12 @@ public final class Call {
             route.outbox.close(openAttempts.remove(0));
         }
         openAttempts.add(attempt.number());
-        route.outbox.awaitReply(attempt.number(), reply -> onReply(attempt.number(), now, reply));
+        route.outbox.awaitReply(attempt.number(), reply -> {
+            onReply(attempt.number(), now, reply);
+            if (reply instanceof LockReply.Moved) {
+                route.notServedBy(owner);
+            }
+        });
         lastAttempt = attempt.number();
         lastSentNanos = now;
         sends++;

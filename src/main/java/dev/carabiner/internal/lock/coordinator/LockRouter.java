@@ -61,7 +61,8 @@ public final class LockRouter {
         this.window = new Window(WINDOW_FACTOR * settings.limits().window(), settings.shards());
         this.reserve = new Window(settings.limits().window(), settings.shards());
         for (int shard = 0; shard < settings.shards(); shard++) {
-            routes.add(new ShardRoute(shard, ports, ring, outbox));
+            int index = shard;
+            routes.add(new ShardRoute(shard, ports, ring, outbox, () -> redirectCallsOf(index)));
             unsent.add(new UnsentCalls());
         }
     }
@@ -121,14 +122,18 @@ public final class LockRouter {
 
     /** Redirects the calls whose shard has a new owner. */
     public void ringChanged() {
+        routes.forEach(ShardRoute::followRing);
         new ArrayList<>(inFlight.keySet()).forEach(this::redirect);
     }
 
     /** The same before the ring has arrived, which would have to come from a leader that is busy with its claims. */
     public void onClaimed(MemberMessage.Claimed claim) {
         routes.get(claim.shard()).claimedBy(claim.owner(), claim.ringVersion());
+    }
+
+    private void redirectCallsOf(int shard) {
         inFlight.keySet().stream()
-                .filter(call -> call.target().shard() == claim.shard())
+                .filter(call -> call.target().shard() == shard)
                 .toList()
                 .forEach(this::redirect);
     }
@@ -139,6 +144,7 @@ public final class LockRouter {
 
     /** Retries the calls whose attempt or reply may have been lost with the connection. */
     public void connectionClosed(String member) {
+        routes.forEach(route -> route.notServedBy(member));
         new ArrayList<>(inFlight.keySet()).forEach(call -> call.onConnectionClosed(member));
     }
 

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.lock.coordinator;
 
+import dev.carabiner.Member;
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.Shards;
 import dev.carabiner.internal.lock.rules.LockCommand;
@@ -24,6 +25,7 @@ final class ShardRoute {
     final LossProbe otherCommands = new LossProbe();
 
     private final int shard;
+    private final Runnable onNewOwner;
 
     // Owned by the coordination context.
     /** When the first attempt after the last reply was made. Empty if there was none. */
@@ -35,30 +37,57 @@ final class ShardRoute {
     /** The version of the ring under which a member has last announced its claim. */
     private long claimedVersion;
 
-    ShardRoute(int shard, LockPorts ports, SharedRing ring, CommandOutbox outbox) {
+    /** @param onNewOwner runs when the owner changes without a new ring */
+    ShardRoute(int shard, LockPorts ports, SharedRing ring, CommandOutbox outbox, Runnable onNewOwner) {
+        this.onNewOwner = onNewOwner;
         this.shard = shard;
         this.ports = ports;
         this.ring = ring;
         this.outbox = outbox;
     }
 
-    /** Returns the id of the member that owns the shard according to the ring, or to a newer claim. */
-    @SuppressWarnings("ReferenceEquality") // A view is immutable, and comparing two costs more than a lookup.
+    /**
+     * Returns the id of the member that owns the shard according to the ring, or to a newer claim. A
+     * member that hands over in turns remains the owner until it is known to have done so.
+     */
     Optional<String> owner() {
+        followRing();
+        return owner;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // A view is immutable, and comparing two costs more than a lookup.
+    void followRing() {
         RingView view = ring.view();
         if (view != viewOfOwner && view.version() >= claimedVersion) {
             viewOfOwner = view;
-            owner = Shards.owner(view, shard).map(member -> member.id());
+            owner = owner.filter(view::handsOverInTurns).or(this::namedOwner);
         }
-        return owner;
     }
 
     /** Takes the word of a member with a newer ring. If it is wrong, it replies {@code moved}. */
     void claimedBy(String member, long ringVersion) {
         if (ringVersion > Math.max(claimedVersion, ring.view().version())) {
             claimedVersion = ringVersion;
-            owner = Optional.of(member);
+            changeOwner(Optional.of(member));
+        } else {
+            owner().filter(former -> !former.equals(member)).ifPresent(this::notServedBy);
         }
+    }
+
+    /** Returns to the owner that the ring names, if the calls still go to this member. */
+    void notServedBy(String member) {
+        if (owner().equals(Optional.of(member)) && ring.view().handsOverInTurns(member)) {
+            changeOwner(namedOwner());
+        }
+    }
+
+    private Optional<String> namedOwner() {
+        return Shards.owner(ring.view(), shard).map(Member::id);
+    }
+
+    private void changeOwner(Optional<String> next) {
+        owner = next;
+        onNewOwner.run();
     }
 
     /** Whether the shard has no owner, or its owner has replied to no attempt for {@code time}. */

@@ -22,6 +22,8 @@ import dev.carabiner.internal.ports.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +31,9 @@ import org.jspecify.annotations.Nullable;
 public final class LaneContext {
     /** The bytes of shards to claim or hand over in one iteration: about 2,000 leases. */
     private static final int MOVE_LIMIT = 256 << 10;
+
+    /** How many large shards this member takes over from a leaving one at the same time. */
+    private static final int HANDOVER_LIMIT = 3;
 
     private final String memberId;
     private final String commitPrefix;
@@ -52,6 +57,7 @@ public final class LaneContext {
 
     // Owned by the coordination context.
     private long commits;
+    private final Set<Future<?>> largeHandovers = new HashSet<>();
 
     public LaneContext(
             LockPorts ports,
@@ -129,6 +135,14 @@ public final class LaneContext {
     /** Runs work that visits a whole shard. Large shards are spread over several iterations. */
     void runPaced(@Nullable Buffer shard, Runnable step) {
         moves.run(shard == null ? 0 : shard.length(), step);
+    }
+
+    /** Whether this claim may request a large shard now. It keeps its turn until it has completed. */
+    boolean takeTurn(Future<?> claim) {
+        if (largeHandovers.size() < HANDOVER_LIMIT && largeHandovers.add(claim)) {
+            claim.onComplete(outcome -> largeHandovers.remove(claim));
+        }
+        return largeHandovers.contains(claim);
     }
 
     LaneInbox newInbox() {

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -55,6 +56,9 @@ final class ShardClaim {
 
     /** The request, and two commits of a follower: its batch in flight, and the handover. */
     private static final int TRIPS_OF_A_HANDOVER = 5;
+
+    /** About 250 leases. */
+    private static final int LARGE_SHARD_BYTES = 32 << 10;
 
     private static final Duration RETRY_DELAY = Duration.ofMillis(100);
     private static final Logger LOG = System.getLogger(ShardClaim.class.getName());
@@ -102,7 +106,7 @@ final class ShardClaim {
             if (owner.isPresent()
                     && isAnother(owner.get().owner(), context.ring().view())) {
                 refreshRing();
-                requestHandover(owner.get());
+                requestInTurn(owner.get(), register.peek().orElseThrow());
             } else if (owner.isPresent() && !owner.get().owner().equals(context.memberId())) {
                 ringReadNanos = context.nowNanos();
                 claim(register.peek().orElseThrow());
@@ -182,7 +186,7 @@ final class ShardClaim {
             ifReadable(() -> Optional.ofNullable(bytes).flatMap(ShardStateCodec::ownerEpochOf), owner -> {
                 Optional<Ownership.OwnerEpoch> living = owner.filter(ownerEpoch -> isAnother(ownerEpoch.owner(), view));
                 if (living.isPresent() && !requestedFrom.equals(living)) {
-                    requestHandover(living.get());
+                    requestInTurn(living.get(), Objects.requireNonNull(bytes));
                 } else {
                     claim(bytes);
                 }
@@ -205,6 +209,30 @@ final class ShardClaim {
     private boolean isAnother(String owner, RingView view) {
         return !owner.equals(context.memberId())
                 && view.members().stream().anyMatch(member -> member.id().equals(owner));
+    }
+
+    /** A shard serves nobody while it moves. If all large ones moved together, each would take as long as all. */
+    private void requestInTurn(Ownership.OwnerEpoch former, Buffer value) {
+        if (value.length() < LARGE_SHARD_BYTES || !handsOverInTurns(former) || context.takeTurn(outcome.future())) {
+            requestHandover(former);
+        } else {
+            later(() -> awaitTurn(former));
+        }
+    }
+
+    private void awaitTurn(Ownership.OwnerEpoch former) {
+        if (closed || !handsOverInTurns(former) || !context.owns(context.ring().view(), shard)) {
+            readRing();
+        } else if (context.takeTurn(outcome.future())) {
+            refreshRing();
+            requestHandover(former);
+        } else {
+            later(() -> awaitTurn(former));
+        }
+    }
+
+    private boolean handsOverInTurns(Ownership.OwnerEpoch former) {
+        return context.ring().view().handsOverInTurns(former.owner());
     }
 
     /**
