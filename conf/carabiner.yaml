@@ -68,7 +68,7 @@ cluster:
   form: false
 
   # Among healthy voters, one with the highest priority leads: 0 to 100. Cost: it wins over distance, and the lead moves
-  # back after each restart of that voter.
+  # back after each restart of that voter. A spare can take the vote of a lower one.
   priority: 0
 
   # The silence after which Hazelcast expels a member: 5s to 1h, in whole seconds. Locks with a quorum do not

@@ -90,7 +90,7 @@ enum OptionKey {
             "cluster.priority",
             "0",
             "0 to 100",
-            "among healthy voters, one with the highest priority leads",
+            "among healthy voters, one with the highest priority leads. A spare can take the vote of a lower one",
             "it wins over distance, and the lead moves back after each restart of that voter"),
     CLUSTER_EXPEL_AFTER(
             "cluster.expelAfter",

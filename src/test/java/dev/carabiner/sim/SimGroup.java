@@ -62,6 +62,7 @@ public final class SimGroup {
     private final Set<String> leaving = new HashSet<>();
     private final Set<String> moved = new HashSet<>();
     private final Map<String, Integer> priorities = new HashMap<>();
+    private final Map<String, String> zones = new HashMap<>();
     private OptionalLong firstFloor = OptionalLong.empty();
     private LogLimits logLimits = LOG_LIMITS;
     private boolean movesTheLead = true;
@@ -102,6 +103,10 @@ public final class SimGroup {
             this.journal = journal;
             SimHost.Settings settings =
                     SimHost.Settings.of(hosts, plan).with("cluster.priority", priorities.getOrDefault(host(id), 0));
+            String zone = zones.get(host(id));
+            if (zone != null) {
+                settings = settings.with("zone", zone);
+            }
             this.node = new SimHost(addresses, context, host(id), settings, journal.map(SimJournal::directory));
             this.voter = node.voter();
         }
@@ -331,6 +336,11 @@ public final class SimGroup {
     /** Sets {@code cluster.priority} for the next start on a host. */
     public void priority(String host, int priority) {
         priorities.put(host, priority);
+    }
+
+    /** Sets {@code zone} for the next start on a host. */
+    public void zone(String host, String zone) {
+        zones.put(host, zone);
     }
 
     void killed(String id) {

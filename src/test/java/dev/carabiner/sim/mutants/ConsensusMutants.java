@@ -264,6 +264,21 @@ final class ConsensusMutants {
                             "VoterSelectionTest#founder_takesThePlaceOfAnotherMember_whenItHasBeenHereForLongAndAllIsWell"),
                     edit(SELECTION, "newcomer.founder() ||", "")),
             Mutant.of(
+                    "a priority wins over zones",
+                    "A promotion keeps the voters spread.",
+                    failing("PromotionTest#spare_neverNarrowsTheSpreadOverZones"),
+                    edit("Promotion", "&& crowding(Location::zone) <= 0", "")),
+            Mutant.of(
+                    "a priority wins over a data directory",
+                    "No leader undoes a promotion.",
+                    failing("PromotionTest#promotions_end_andALeaderThatIgnoresPrioritiesUndoesNone"),
+                    edit("Promotion", "&& (spare.isDurable() || !voter.isDurable())", "")),
+            Mutant.of(
+                    "a crash loop moves a seat each time",
+                    "The delay of a promotion doubles.",
+                    failing("PromotionDelaysTest#delay_doublesWithEachLostSeat_untilOneLasts"),
+                    edit("PromotionDelays", "delay.multipliedBy(2)", "delay")),
+            Mutant.of(
                     "a voter goes while the others are silent",
                     "A generation begins only with a majority that is here.",
                     failing("VoterSelectionTest#voter_thatGoesWhileAnotherOneIsSilent_waits"),

@@ -47,6 +47,11 @@ final class TimedCluster {
     private int leaderChanges;
 
     TimedCluster(long seed, int shards, boolean durable) {
+        this(seed, shards, durable, HOSTS.size());
+    }
+
+    /** Lists so many hosts in {@code cluster.join}. */
+    TimedCluster(long seed, int shards, boolean durable, int listed) {
         this.members = new SimMembers(seed, Duration.ZERO);
         this.scheduler = members.scheduler();
         this.settings = new LockSettings(
@@ -60,7 +65,7 @@ final class TimedCluster {
             scheduler.readAlong(System.out::println);
         }
         LockHistory events = new LockHistory(scheduler, key -> 0, 0.02);
-        this.group = members.keepRegisters(HOSTS.size(), events);
+        this.group = members.keepRegisters(listed, events);
         this.directories = new SimDirectories(members, events);
         this.registers = IntStream.range(0, shards)
                 .mapToObj(shard -> new SimRegister(scheduler, members.network(), Shards.key(shard)))

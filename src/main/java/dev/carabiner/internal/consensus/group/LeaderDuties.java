@@ -82,6 +82,7 @@ public final class LeaderDuties {
                 .or(() -> Optional.of(present.voters())
                         .filter(same -> (stops && VoterSelection.quorumStays(present, members))
                                 || absent.isOutdated(seat.registers())))
+                .or(() -> leaderChanges.votersByPriority(seat, members))
                 .filter(voters -> livenessCheck.isComplete(reachableOthers(voters), nowNanos))
                 .ifPresent(voters -> {
                     String preferredLeader = leaderChanges.preferredLeader(seat, voters);

@@ -11,6 +11,7 @@ import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.storage.GenerationTracker;
 import dev.carabiner.internal.consensus.voters.OtherMembers;
 import dev.carabiner.internal.consensus.voters.PeerConnections;
+import dev.carabiner.internal.consensus.voters.Promotion;
 import dev.carabiner.internal.ports.Distances;
 import dev.carabiner.internal.ports.Ticker;
 import java.time.Duration;
@@ -19,6 +20,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -41,6 +44,7 @@ public final class Contenders {
     private final OwnHealth health;
     private final SlowVoters slowVoters;
     private final RoundTrips trips;
+    private final PromotionDelays delays = new PromotionDelays();
     private final long startedNanos;
 
     // Owned by the coordination context. Times count from the start.
@@ -100,6 +104,10 @@ public final class Contenders {
                 health.stall(),
                 trips.medianToQuorum(present),
                 distances.commit()));
+        for (String id : priorities().keySet()) {
+            peers.locationOf(id).ifPresent(location -> delays.onSeen(location.name(), id, age()));
+        }
+        delays.tick(present.voters(), this::isHealthy, age());
         if (age().compareTo(nextProbe) >= 0) {
             nextProbe = age().plus(PROBE_INTERVAL);
             peers.connected().forEach(id -> sender.send(id, new Packet.Probe(age().toNanos())));
@@ -167,6 +175,28 @@ public final class Contenders {
                 .toList();
     }
 
+    /** Returns the priorities above 0 of this member and the connected ones. */
+    public Map<String, Integer> priorities() {
+        Map<String, Integer> priorities = new HashMap<>();
+        Stream.concat(Stream.of(self), peers.connected().stream()).forEach(id -> vitalsOf(id)
+                .filter(vitals -> vitals.priority() > 0)
+                .ifPresent(vitals -> priorities.put(id, vitals.priority())));
+        return priorities;
+    }
+
+    /** Empty unless a spare has waited long enough, and each voter stays and has told its priority. */
+    Optional<Promotion> promotion(List<String> voters, Predicate<String> isUpToDate) {
+        List<Contender> spares = among(delays.passed(age()));
+        if (spares.isEmpty() || among(voters).size() < voters.size()) {
+            return Optional.empty();
+        }
+        Stream<String> fit = Stream.concat(
+                voters.stream().filter(id -> !slowVoters.isLate(id) && (id.equals(self) || isUpToDate.test(id))),
+                // A spare hears only itself and the voters, and has to hear them all.
+                spares.stream().filter(spare -> spare.reach() > voters.size()).map(Contender::id));
+        return Optional.of(new Promotion(self, priorities(), fit.collect(Collectors.toSet())));
+    }
+
     /** Returns those of these voters that could lead now. */
     List<Contender> among(List<String> voters) {
         return voters.stream().flatMap(id -> contender(id).stream()).toList();
@@ -224,6 +254,10 @@ public final class Contenders {
                 .filter(vitals -> reach.isPresent() && !vitals.stopping())
                 .map(vitals -> new Contender(
                         id, reach.orElseThrow(), healthOf(id, vitals), vitals.priority(), vitals.quorum()));
+    }
+
+    private boolean isHealthy(String id) {
+        return contender(id).filter(member -> member.health() == Health.HEALTHY).isPresent();
     }
 
     private Health healthOf(String id, Vitals vitals) {

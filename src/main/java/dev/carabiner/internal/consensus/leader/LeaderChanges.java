@@ -9,6 +9,7 @@ import dev.carabiner.internal.consensus.seat.Seat;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
 import dev.carabiner.internal.consensus.voters.MemberLiveness;
+import dev.carabiner.internal.consensus.voters.VoterSelection;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.List;
@@ -82,6 +83,12 @@ public final class LeaderChanges {
                     .successor()
                     .ifPresent(successor -> handOver(leading, successor));
         });
+    }
+
+    /** Returns the next voters, if a spare should vote for its priority. */
+    public Optional<List<String>> votersByPriority(Seat leading, List<VoterSelection.Candidate> members) {
+        List<String> voters = leading.generation().voters();
+        return contenders.promotion(voters, leading::isUpToDate).flatMap(promotion -> promotion.next(voters, members));
     }
 
     /** Returns the preferred leader for a seal that names these voters; empty if there is none. */

@@ -30,7 +30,7 @@ public final class VoterSelection {
     private static final Duration UNSEATED_TIMEOUT = Duration.ofSeconds(1);
 
     /** Founders first, because they keep a second group from forming. Then durable members. */
-    private static final Comparator<Candidate> RANK =
+    static final Comparator<Candidate> RANK =
             Comparator.comparing((Candidate member) -> !member.founder()).thenComparing(member -> !member.isDurable());
 
     private VoterSelection() {}
@@ -66,6 +66,14 @@ public final class VoterSelection {
             return votingStatus == VotingStatus.STOPPING
                     ? new Candidate(id, founder, reachable, since, VotingStatus.ELIGIBLE, unseated, location)
                     : this;
+        }
+
+        /** Counts the others that are known to share this part of its location. */
+        long neighbors(List<Candidate> others, Function<Location, String> part) {
+            String own = part.apply(location);
+            return others.stream()
+                    .filter(other -> !own.isEmpty() && own.equals(part.apply(other.location())))
+                    .count();
         }
 
         boolean isGone() {
@@ -166,8 +174,7 @@ public final class VoterSelection {
     }
 
     private static boolean shares(Candidate member, List<Candidate> others, Function<Location, String> part) {
-        String own = part.apply(member.location());
-        return !own.isEmpty() && others.stream().anyMatch(other -> own.equals(part.apply(other.location())));
+        return member.neighbors(others, part) > 0;
     }
 
     /** Whether each seat has a voter that no other member would replace. This is the usual case. */
