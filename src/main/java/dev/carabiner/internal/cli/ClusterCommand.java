@@ -75,6 +75,7 @@ final class ClusterCommand implements Callable<Integer> {
                 cluster.getString("started"));
         table.print(terminal.out());
         files(cluster).forEach(line -> terminal.out().println(TextTable.printable(line)));
+        priorities(raft).ifPresent(line -> terminal.out().println(TextTable.printable(line)));
         String state = raft.getString("state", "unknown");
         String voter = raft.getString("survivor");
         if (voter == null) {
@@ -115,6 +116,20 @@ final class ClusterCommand implements Callable<Integer> {
                             " and ", "token files differ between ", ", so a revoked token may still work")));
         }
         return lines;
+    }
+
+    /** Says nothing if no member has a priority. */
+    static Optional<String> priorities(JsonObject raft) {
+        return Optional.ofNullable(raft.getJsonObject("priorities")).map(priorities -> priorities.stream()
+                .map(each -> each.getKey() + " has " + each.getValue() + " and " + role(raft, each.getKey()))
+                .collect(Collectors.joining(", ", "priority: ", "")));
+    }
+
+    private static String role(JsonObject raft, String member) {
+        if (member.equals(raft.getString("leader"))) {
+            return "leads";
+        }
+        return names(raft, "voters").contains(member) ? "votes" : "does not vote";
     }
 
     /** Says nothing if the member knows no voters yet, or is of a release without data directories. */

@@ -147,7 +147,7 @@ public final class Consensus {
         this.restart = new RestartCheck(self, others, this::send, generation().isPresent(), now());
         this.forks = new ForkCheck(self, environment, generations, floor, restart, resumption);
         this.announcements = new Announcements(self, bus, peers, generations, others, departure, resumption);
-        this.statusReader = new StatusReader(self, plan, peers, generations, others, contenders.slowVoters(), joining);
+        this.statusReader = new StatusReader(self, plan, peers, generations, others, contenders, joining);
         generation().ifPresent(this::enterGeneration);
         bus.onClosed(this::onDisconnected);
         tick();

@@ -2,7 +2,7 @@ package dev.carabiner.internal.consensus;
 
 import dev.carabiner.internal.consensus.group.ConsensusStatus;
 import dev.carabiner.internal.consensus.group.Joining;
-import dev.carabiner.internal.consensus.leader.SlowVoters;
+import dev.carabiner.internal.consensus.leader.Contenders;
 import dev.carabiner.internal.consensus.seat.Seat;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.VoterIds;
@@ -21,7 +21,7 @@ record StatusReader(
         PeerConnections peers,
         GenerationTracker generations,
         OtherMembers others,
-        SlowVoters slowVoters,
+        Contenders contenders,
         Joining joining) {
 
     ConsensusStatus read(Optional<Seat> seat, Optional<String> leader) {
@@ -36,8 +36,9 @@ record StatusReader(
                         ? seat.isPresent()
                         : others.liveness().isReachable(id) && !others.hasLeft(present, id) && !hasFailedDisk(id)),
                 voters((present, id) -> !hasLeader && others.isOut(present, id)),
-                voters((present, id) -> slowVoters.isSlow(id)),
-                voters((present, id) -> slowVoters.isStarved(id)),
+                voters((present, id) -> contenders.slowVoters().isSlow(id)),
+                voters((present, id) -> contenders.slowVoters().isStarved(id)),
+                contenders.priorities(),
                 others.partners().size() + 1,
                 plan.neededToForm(peers.founderCount()),
                 others.fresh().size() - others.partners().size(),

@@ -153,6 +153,7 @@ record VoterOperations(
                 group.map(RaftStatus.Group::missing).orElse(List.of()),
                 group.map(RaftStatus.Group::slow).orElse(List.of()),
                 group.map(RaftStatus.Group::starved).orElse(List.of()),
+                group.map(RaftStatus.Group::priorities).orElse(Map.of()),
                 status.required(),
                 status.survives(),
                 status.state().label() + ": " + status.explanation(),

@@ -3,6 +3,7 @@ package dev.carabiner.internal.ports;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -63,6 +64,7 @@ public record RaftStatus(
      * @param names the names of the voters
      * @param slow the names of the voters whose disks are slow
      * @param starved the names of the voters that lack processor time
+     * @param priorities those above 0 of the connected members, by name
      * @param leader the id of the member that leads, if there is one
      */
     public record Group(
@@ -75,6 +77,7 @@ public record RaftStatus(
             List<String> names,
             List<String> slow,
             List<String> starved,
+            Map<String, Integer> priorities,
             Optional<String> leader) {}
 
     /**

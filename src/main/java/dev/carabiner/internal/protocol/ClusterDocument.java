@@ -4,7 +4,9 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The result of {@code cluster.get}.
@@ -50,6 +52,7 @@ public record ClusterDocument(
      *     not connected
      * @param slow the names of those whose disks are slow
      * @param starved the names of those that lack processor time
+     * @param priorities those above 0 of the connected members, by name
      * @param required how many there are to be
      * @param survives how many of them may end at once without the loss of a lease
      * @param state one word and a sentence, for people
@@ -68,6 +71,7 @@ public record ClusterDocument(
             List<String> missing,
             List<String> slow,
             List<String> starved,
+            Map<String, Integer> priorities,
             int required,
             int survives,
             String state,
@@ -82,6 +86,7 @@ public record ClusterDocument(
             missing = List.copyOf(missing);
             slow = List.copyOf(slow);
             starved = List.copyOf(starved);
+            priorities = Map.copyOf(priorities);
         }
 
         public JsonObject toJson() {
@@ -96,6 +101,9 @@ public record ClusterDocument(
                     .put("required", required)
                     .put("survives", survives)
                     .put("state", state);
+            if (!priorities.isEmpty()) {
+                json.put("priorities", new JsonObject(new TreeMap<String, Object>(priorities)));
+            }
             leader.ifPresent(known -> json.put("leader", known));
             group.ifPresent(known -> json.put("group", known).put("generation", generation));
             begun.ifPresent(known -> json.put("begun", known.toString()));

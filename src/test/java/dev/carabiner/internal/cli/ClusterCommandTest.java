@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -45,5 +46,15 @@ class ClusterCommandTest {
         raft.remove(field);
 
         assertThat(ClusterCommand.directories(raft)).isEmpty();
+    }
+
+    @Test
+    void priorities_areShownWithWhatEachMemberDoes() {
+        JsonObject raft = JsonObject.of("leader", "a", "voters", JsonArray.of("a", "b", "c"));
+        assertThat(ClusterCommand.priorities(raft)).isEmpty();
+
+        raft.put("priorities", JsonObject.of("a", 9, "b", 5, "d", 1));
+        assertThat(ClusterCommand.priorities(raft))
+                .contains("priority: a has 9 and leads, b has 5 and votes, d has 1 and does not vote");
     }
 }

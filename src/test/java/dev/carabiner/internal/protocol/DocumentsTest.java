@@ -23,6 +23,7 @@ import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -186,6 +187,7 @@ class DocumentsTest {
                                         List.of("10.0.0.7:5901"),
                                         List.of("node-1"),
                                         List.of(),
+                                        Map.of(),
                                         3,
                                         0,
                                         "whole: one",

@@ -2,6 +2,7 @@ package dev.carabiner.internal.consensus.group;
 
 import dev.carabiner.internal.consensus.state.Generation;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -12,6 +13,7 @@ import java.util.Optional;
  * @param out its voters that will never take part again; known only while there is no leader
  * @param slow its voters whose disks are slow
  * @param starved its voters that lack processor time
+ * @param priorities those above 0 of the connected members, by id
  * @param ready how many members are ready to form a group, as long as there is none
  * @param needed how many members forming needs
  * @param incompatible how many fresh members will not form a group with this member, for example
@@ -26,6 +28,7 @@ public record ConsensusStatus(
         List<String> out,
         List<String> slow,
         List<String> starved,
+        Map<String, Integer> priorities,
         int ready,
         int needed,
         int incompatible,
@@ -39,6 +42,7 @@ public record ConsensusStatus(
             List.of(),
             List.of(),
             List.of(),
+            Map.of(),
             0,
             0,
             0,
@@ -50,6 +54,7 @@ public record ConsensusStatus(
         out = List.copyOf(out);
         slow = List.copyOf(slow);
         starved = List.copyOf(starved);
+        priorities = Map.copyOf(priorities);
         survivors = List.copyOf(survivors);
     }
 

@@ -10,6 +10,7 @@ import dev.carabiner.internal.ports.RaftStatus;
 import dev.carabiner.internal.ports.RaftStatus.State;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -174,6 +175,9 @@ final class RaftReport {
                         generation.members().map(names).toList(),
                         slow,
                         starved,
+                        status.priorities().entrySet().stream()
+                                .collect(Collectors.toMap(
+                                        each -> names.apply(each.getKey()), Map.Entry::getValue, Math::max)),
                         status.leader().map(this::id))),
                 survivors);
     }

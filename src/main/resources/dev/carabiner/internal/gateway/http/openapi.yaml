@@ -1979,6 +1979,12 @@ components:
               type: array
               items: {$ref: '#/components/schemas/MemberName'}
               description: The names of the voters that lack processor time. Members of 0.3.0 and earlier omit the field.
+            priorities:
+              type: object
+              additionalProperties: {type: integer, minimum: 1, maximum: 100}
+              description: |
+                The `cluster.priority` of each connected member that has one above 0, by name. Absent if none has.
+                Members of 0.4.0 and earlier omit the field.
             required: {type: integer, minimum: 1, description: The target number of voters.}
             survives:
               type: integer

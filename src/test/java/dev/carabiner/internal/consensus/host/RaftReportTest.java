@@ -11,6 +11,7 @@ import dev.carabiner.internal.consensus.voters.VoterPlan;
 import dev.carabiner.internal.ports.RaftStatus;
 import dev.carabiner.internal.ports.RaftStatus.State;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -43,6 +44,7 @@ class RaftReportTest {
                         List.of(),
                         List.of(),
                         List.of(),
+                        Map.of(),
                         1,
                         3,
                         0,
@@ -73,6 +75,7 @@ class RaftReportTest {
                         List.of(),
                         List.of(Y),
                         List.of(),
+                        Map.of(),
                         1,
                         3,
                         0,
@@ -123,6 +126,7 @@ class RaftReportTest {
                                         List.of(),
                                         List.of(),
                                         List.of(),
+                                        Map.of(),
                                         2,
                                         3,
                                         0,
@@ -185,6 +189,7 @@ class RaftReportTest {
                         out,
                         List.of(),
                         List.of(),
+                        Map.of(),
                         1,
                         3,
                         0,

@@ -50,6 +50,7 @@ import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
@@ -177,6 +178,7 @@ public final class WireOperations implements Operations {
                                         List.of("10.0.0.7:5901"),
                                         List.of("node-1"),
                                         List.of(),
+                                        Map.of("node-1", 100),
                                         3,
                                         1,
                                         "whole: all 3 voters are present",
