@@ -10,6 +10,7 @@ import dev.carabiner.internal.ports.RaftStatus.State;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -124,7 +125,17 @@ final class MemberHealthTest {
         List<String> voters = List.of("m1", "m2", "m3");
         state = State.DEGRADED;
         group = Optional.of(new RaftStatus.Group(
-                "g", 1, Instant.EPOCH, voters, List.of(), List.of(), voters, List.of(), List.of(), Optional.of("m1")));
+                "g",
+                1,
+                Instant.EPOCH,
+                voters,
+                List.of(),
+                List.of(),
+                voters,
+                List.of(),
+                List.of(),
+                Map.of(),
+                Optional.of("m1")));
 
         assertThatThrownBy(health::requireQuorumContact).hasMessageContaining("quorum");
     }

@@ -377,11 +377,11 @@ class MembershipTest {
     }
 
     @Test
-    void refresh_withoutAnAnswer_failsWithinASecond() {
+    void refresh_withoutAnAnswer_failsWithinFiveSeconds() {
         SimMember member = startAll(1).get(0);
         cluster.register().faults(Faults.always(Fate.LOST_REQUEST, Duration.ZERO));
         Future<RingView> refresh = member.membership().refresh();
-        scheduler.runFor(Duration.ofMillis(1030)); // Its clock may run 1 % slow.
+        scheduler.runFor(Duration.ofMillis(5_100)); // Its clock may run 1 % slow.
         assertUnavailable(refresh);
     }
 

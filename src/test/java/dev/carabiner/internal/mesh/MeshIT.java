@@ -405,19 +405,24 @@ class MeshIT {
 
     @Test
     void consensusMessage_onABusyLoop_leavesBeforeTheLoopIsFree() throws Exception {
-        MeshEnd a = member("a");
-        MeshEnd b = member("b");
-        b.connectTo("a", a);
-        awaitConnected(a, "b");
+        Vertx other = Vertx.vertx(); // The meshes of one Vert.x share a loop.
+        try {
+            MeshEnd a = member("a");
+            MeshEnd b = MeshEnd.open(other, "b", "b", AGREED, List.of());
+            b.connectTo("a", a);
+            awaitConnected(a, "b");
 
-        // The loop stays in this one task until a message has arrived.
-        List<String> arrived = a.run(() -> {
-            awaitUntil(
-                    "a message",
-                    () -> a.mesh().send("b", Traffic.CONSENSUS, Buffer.buffer("vote")) && !b.messages.isEmpty());
-            return List.copyOf(b.messages);
-        });
+            // The loop stays in this one task until a message has arrived.
+            List<String> arrived = a.run(() -> {
+                awaitUntil(
+                        "a message",
+                        () -> a.mesh().send("b", Traffic.CONSENSUS, Buffer.buffer("vote")) && !b.messages.isEmpty());
+                return List.copyOf(b.messages);
+            });
 
-        assertThat(arrived).startsWith("a CONSENSUS vote");
+            assertThat(arrived).startsWith("a CONSENSUS vote");
+        } finally {
+            other.close().await();
+        }
     }
 }

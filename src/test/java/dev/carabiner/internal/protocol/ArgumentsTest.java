@@ -93,7 +93,7 @@ class ArgumentsTest {
                 row(
                         renew,
                         "{'lock':'a','leaseId':'l','wait':0}",
-                        "wait: unknown field (expected: one of lock, leaseId, token, ttl)"),
+                        "wait: unknown field (expected: one of lock, leaseId, token, ttl, timeout)"),
                 row(
                         LeaseArgs::parse,
                         "{'lock':'a','leaseId':'l','ttl':1}",

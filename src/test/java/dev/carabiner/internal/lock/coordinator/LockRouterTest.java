@@ -27,6 +27,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests attempts, their numbers, and where they are sent; the test acts as the owners. */
 final class LockRouterTest {
@@ -347,6 +349,7 @@ final class LockRouterTest {
         IntStream.range(0, LockRouter.WINDOW_FACTOR * LockLimits.DEFAULT.window())
                 .forEach(i -> call(CallTarget.of(0), "a"));
         asks.clear();
+        call(CallTarget.release(0, LockTestCluster.key("z")), "release z");
         call(CallTarget.release(0, LockTestCluster.key("x")), "release x");
         call(CallTarget.renewal(0, List.of(LockTestCluster.key("x"))), "renew x");
         call(CallTarget.renewal(0, List.of(LockTestCluster.key("y"))), "renew y");
@@ -357,7 +360,7 @@ final class LockRouterTest {
 
         assertThat(commands())
                 .extracting(command -> ((LockCommand.Get) command).lock().value())
-                .containsExactly("another shard", "release x", "renew x", "renew y");
+                .containsExactly("release x", "renew x", "renew y", "another shard", "release z");
     }
 
     @Test
@@ -400,5 +403,30 @@ final class LockRouterTest {
         time.settle();
 
         assertThat(commands()).hasSize(sent + LockLimits.DEFAULT.window() + 1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"moved", "claimed", "closed", "gone"})
+    void calls_stayWithALeavingOwner_untilItHasHandedOver(String sign) {
+        owner(1, "m1");
+        ring.show(ManualRing.viewOf(2, List.of("m2"), List.of("m1")));
+        router.ringChanged();
+        call(CallTarget.of(0), "first");
+        call(CallTarget.of(0), "second");
+        time.settle();
+        assertThat(receivers).containsOnly("m1");
+
+        switch (sign) {
+            case "moved" -> answer(2, new LockReply.Moved(2));
+            case "claimed" -> router.onClaimed(new MemberMessage.Claimed(2, 0, 2, "m2"));
+            case "closed" -> close("m1");
+            default -> owner(3, "m2");
+        }
+        time.settle();
+
+        assertThat(receivers).endsWith("m2").containsOnlyOnce("m2");
+        assertThat(commands())
+                .extracting(command -> ((LockCommand.Get) command).lock().value())
+                .containsExactly("first", "second", "first", "second");
     }
 }

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.Member;
 import dev.carabiner.internal.base.binary.Format;
+import dev.carabiner.internal.lock.LockPorts;
+import dev.carabiner.internal.lock.LockSettings;
 import dev.carabiner.internal.lock.messages.MemberMessage;
+import dev.carabiner.internal.lock.messages.MemberMessageCodec;
 import dev.carabiner.internal.lock.rules.AttemptId;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockLimits;
@@ -15,9 +18,12 @@ import dev.carabiner.internal.lock.rules.Refusal;
 import dev.carabiner.internal.lock.rules.ShardState;
 import dev.carabiner.internal.lock.rules.TestLimits;
 import dev.carabiner.internal.lock.rules.Ticket;
+import dev.carabiner.internal.lock.service.LockMember;
 import dev.carabiner.internal.lock.service.LockTestCluster;
 import dev.carabiner.internal.ports.ManualRing;
 import dev.carabiner.internal.ports.RingView;
+import dev.carabiner.internal.ports.ScriptedBus;
+import dev.carabiner.internal.ports.ScriptedRegister;
 import dev.carabiner.internal.ports.ScriptedRegister.Mishap;
 import dev.carabiner.internal.values.FencingToken;
 import dev.carabiner.internal.values.Grant;
@@ -27,6 +33,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -680,5 +687,36 @@ final class ShardLaneTest {
         cluster.ring("m2", ManualRing.viewOf(2, List.of("m2"), List.of("m3")));
 
         assertThat(cluster.now(renewal)).isInstanceOf(LockReply.Renewed.class);
+    }
+
+    @Test
+    void claims_ofLargeShardsOfALeavingMember_takeTurns() {
+        LockTestCluster cluster = LockTestCluster.served();
+        cluster.now(Future.all(IntStream.range(0, 400)
+                .mapToObj(i -> share(cluster, "x".repeat(100) + i))
+                .toList()));
+        List<MemberMessage> sent = new ArrayList<>();
+        ManualRing ring = new ManualRing();
+        LockMember successor = new LockMember(
+                new LockPorts(
+                        "m2",
+                        cluster.time,
+                        cluster.time,
+                        new ScriptedBus((to, bytes) -> sent.add(MemberMessageCodec.decode(bytes))),
+                        shard -> {
+                            ScriptedRegister copy = new ScriptedRegister(cluster.time);
+                            copy.overwrite(cluster.register.state());
+                            return copy;
+                        }),
+                ring,
+                new LockSettings(8, true, false, Duration.ZERO, LockLimits.DEFAULT, 1, 1));
+        successor.start();
+
+        ring.show(ManualRing.viewOf(2, List.of("m2"), List.of("m1")));
+        cluster.time.passMillis(400);
+        assertThat(sent).filteredOn(MemberMessage.HandOver.class::isInstance).hasSize(3);
+        cluster.time.passMillis(2_000);
+
+        assertThat(successor.serving()).isEqualTo(8);
     }
 }
