@@ -27,8 +27,8 @@ const PROBE_TIMEOUT = 3_000;
 
 /**
  * Tells a slow member from one that is cut off or stuck [R3]. While answers are late or `unavailable`, the client
- * probes with `cluster.health`. If that succeeds, no other member would do better, and a failover would send every
- * request again. One for each socket.
+ * probes with `cluster.health`. While that is answered without `noQuorum`, no other member would do better, and a
+ * failover would send every request again. One for each socket.
  */
 export class FailoverPolicy {
   #sendProbe;
@@ -65,13 +65,13 @@ export class FailoverPolicy {
 
   /**
    * @param {unknown} id of any answer
-   * @param {boolean} ok
+   * @param {boolean} noQuorum
    */
-  heard(id, ok) {
+  heard(id, noQuorum) {
     if (this.#probe !== null && id === this.#probe.id) {
       this.#probe = null;
-      this.#inDoubt = !ok;
-      this.#failedProbes = ok ? 0 : this.#failedProbes + 1;
+      this.#inDoubt = noQuorum;
+      this.#failedProbes = noQuorum ? this.#failedProbes + 1 : 0;
     }
   }
 
@@ -95,8 +95,16 @@ export class FailoverPolicy {
     if (this.#sendProbe && !this.#probe && (this.#inDoubt || isLateBy(PROBE_DELAY))) {
       this.#probe = { id: this.#sendProbe(), sentAt: now };
     }
-    const risksLease = this.#failedProbes > 0 && sent.some(call => call.timeout && now - call.sentAt > PROBE_DELAY);
-    return risksLease || isLateBy(this.#limits(now).late) || sent.some(call => hasTimedOut(call, now));
+    return isLateBy(this.#limits(now).late);
+  }
+
+  /**
+   * @param {Unanswered} call
+   * @param {number} now
+   * @returns {boolean} whether it is a renewal that should go to another member, while its lease has the time for that
+   */
+  risksLease({ sentAt, timeout }, now) {
+    return timeout !== undefined && now - sentAt >= (this.#failedProbes > 0 ? PROBE_DELAY : timeout);
   }
 
   /** @param {number} now */
@@ -105,13 +113,4 @@ export class FailoverPolicy {
       && now - (this.#probe?.sentAt ?? now) < PROBE_TIMEOUT;
     return isMerelySlow ? SLOW_LIMITS : USUAL_LIMITS;
   }
-}
-
-/**
- * @param {Unanswered} call
- * @param {number} now
- * @returns {boolean} whether it is a renewal that has waited as long as it asked to. Another member is its last chance
- */
-export function hasTimedOut({ sentAt, timeout = Infinity }, now) {
-  return now - sentAt >= timeout;
 }

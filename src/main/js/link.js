@@ -2,7 +2,7 @@
 
 import { badRequest, CarabinerError, unavailable } from './base.js';
 import { AT_MOST_ONCE, DrainingCalls } from './draining.js';
-import { FailoverPolicy, hasTimedOut, RENEW_TIMEOUT } from './failover.js';
+import { FailoverPolicy, RENEW_TIMEOUT } from './failover.js';
 import { exactly, parseWithBigInts, unmarkNumbers } from './json.js';
 import { CredentialRefusals } from './refusals.js';
 import { SendWindow } from './window.js';
@@ -288,7 +288,7 @@ export class Link {
     this.#forget(id);
     this.#window?.flush();
     const now = this.#clock.now();
-    this.#failover.heard(id, ok);
+    this.#failover.heard(id, error?.details?.noQuorum === true);
     if (ok) {
       if (call) {
         this.#failover.answered(false, now); // The answer to a ping says nothing about requests.
@@ -312,9 +312,12 @@ export class Link {
     // A member that is cut off answers a change of a counter with `internal`, and must not seem healthy for it.
     const isRefusal = code === 'unavailable' || (code === 'internal' && call?.op.startsWith('counter.'));
     const refused = isRefusal && !isTooOld(failure) && !concernsEntities;
-    this.#failover.answered(refused, now);
+    if (call || failure.details.noQuorum) { // No other failure of a probe or a ping says anything about requests.
+      this.#failover.answered(refused, now);
+    }
     call?.reject(failure);
-    if (refused && (this.#failover.keepsRefusing(now) || (call && hasTimedOut(call, now))) && this.#addresses.hasOthers) {
+    if (refused && this.#addresses.hasOthers
+      && (this.#failover.keepsRefusing(now) || (call && this.#failover.risksLease(call, now)))) {
       this.#leave('the member keeps refusing requests');
     }
   }
@@ -606,7 +609,8 @@ export class Link {
   #watchSocket(now) {
     const sent = [...this.#calls].filter(([id]) => !this.#window.holdsBack(id)).map(([, call]) => call);
     const movable = sent.filter(call => isRepeatable(call) || UPKEEP.has(call.op));
-    const overdue = this.#failover.check(movable, this.#calls.size, now);
+    const overdue = this.#failover.check(movable, this.#calls.size, now)
+      || (this.#addresses.hasOthers && movable.some(call => this.#failover.risksLease(call, now)));
     const owes = sent.some(call => now - Math.max(call.sentAt, call.at + call.wait) > ANSWER_DELAY);
     if (overdue || (this.#pingedAt !== null && now - this.#pingedAt > PONG_TIMEOUT)) {
       this.#leave('the member is not responding');

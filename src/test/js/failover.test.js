@@ -11,7 +11,7 @@ let client;
 const healthy = () => ({ contact: 0 });
 const silent = () => undefined;
 const refusing = () => {
-  throw 'unavailable';
+  throw { code: 'unavailable', details: { noQuorum: true } };
 };
 
 /** Connects to a member that answers these operations so. Later members work. */

@@ -6,6 +6,7 @@ import dev.carabiner.internal.holder.lease.Outage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,7 @@ final class Calls {
     /** The same calls by the end of their waits, so that timeout checks skip those that wait. */
     private final NavigableMap<WaitEnd, Request> byWaitEnd = new TreeMap<>();
 
+    private final Map<Long, Request> renewals = new HashMap<>();
     private final SendWindow window = new SendWindow();
     private final DrainingCalls draining = new DrainingCalls();
     /** The calls of counters that wait for {@link #resumeAt}: those that were refused, and all later ones. */
@@ -33,7 +35,6 @@ final class Calls {
     private long pauseEndNanos;
     private int waits;
     private int cancels;
-    private int renewals;
     private int counterChanges;
     private long lastId;
 
@@ -67,7 +68,7 @@ final class Calls {
         if (request.cancels() && cancels >= limit) {
             throw tooMany("calls of lock.cancel", cancels, limit);
         }
-        int alike = request.renews() ? renewals : pending.size() - cancels - renewals;
+        int alike = request.renews() ? renewals.size() : pending.size() - cancels - renewals.size();
         if (!request.cancels() && alike >= limit) {
             throw tooMany("calls", alike, limit);
         }
@@ -84,7 +85,9 @@ final class Calls {
         offer(lastId, request);
         waits += request.mayWait() ? 1 : 0;
         cancels += request.cancels() ? 1 : 0;
-        renewals += request.renews() ? 1 : 0;
+        if (request.renews()) {
+            renewals.put(lastId, request);
+        }
         counterChanges += request.changesCounter() ? 1 : 0;
         return lastId;
     }
@@ -143,7 +146,7 @@ final class Calls {
             draining.remove(id, request, window::add);
             waits -= request.mayWait() ? 1 : 0;
             cancels -= request.cancels() ? 1 : 0;
-            renewals -= request.renews() ? 1 : 0;
+            renewals.remove(id);
             counterChanges -= request.changesCounter() ? 1 : 0;
         });
         return removed;
@@ -227,8 +230,9 @@ final class Calls {
         return over.stream().flatMap(id -> remove(id).stream()).toList();
     }
 
-    Optional<Request> find(long id) {
-        return Optional.ofNullable(pending.get(id));
+    /** Removes a call only if it is a renewal. */
+    Optional<Request> removeRenewal(long id) {
+        return renewals.containsKey(id) ? remove(id) : Optional.empty();
     }
 
     /** Removes a call that has succeeded; empty if it was removed before. */
@@ -244,7 +248,7 @@ final class Calls {
      * Whether the current member should have responded to one of the calls by now. A member that
      * works through a burst may be late: a failover would send the whole burst again.
      *
-     * @param limit how late a response may be; a renewal with a shorter timeout has only that
+     * @param limit how late a response may be
      */
     boolean anyOverdueAt(long nowNanos, Duration limit) {
         if (pending.size() > SendWindow.SIZE
@@ -253,17 +257,15 @@ final class Calls {
             return false;
         }
         return byWaitEnd.entrySet().stream()
-                .takeWhile(call -> call.getValue().isLateAt(nowNanos, HealthProbe.DELAY))
-                .anyMatch(call -> (call.getValue().isOverdueAt(nowNanos, limit)
-                                || call.getValue().hasTimedOutAt(nowNanos))
+                .takeWhile(call -> call.getValue().isLateAt(nowNanos, limit))
+                .anyMatch(call -> call.getValue().isOverdueAt(nowNanos, limit)
                         && !window.holdsBack(call.getKey().id()));
     }
 
-    /** Whether the response to a renewal is late, so that a lease is at stake. */
-    boolean anyRenewalLateAt(long nowNanos) {
-        return renewals > 0
-                && pending.values().stream()
-                        .anyMatch(call -> call.renews() && call.isOverdueAt(nowNanos, HealthProbe.DELAY));
+    /** Whether a renewal that the current socket has carried meets the condition. */
+    boolean anyRenewalInFlight(Predicate<Request> condition) {
+        return renewals.entrySet().stream()
+                .anyMatch(call -> !window.holdsBack(call.getKey()) && condition.test(call.getValue()));
     }
 
     /** Whether a call was sent over the current socket, and has no response yet. */

@@ -43,7 +43,8 @@ import java.util.function.Supplier;
  * once if the member is leaving (close code 1001), otherwise within 100 ms. Once it has tried all
  * addresses in vain, it pauses before each further try; the pauses double up to 5 s. The client
  * also leaves a member that is silent for {@link ClientOptions#silence}, that is 4 s late with a
- * response, or that has responded only with {@code unavailable} for a second.
+ * response, or that has responded only with {@code unavailable} for a second. While the member
+ * reports a quorum, the last two limits are 8 s and 6 s, and a renewal may take half its time to live.
  *
  * <p>The client renews its leases over the next socket. It also retries each pending call there,
  * with the same {@code leaseId} and the rest of its wait. If its member has left gracefully or

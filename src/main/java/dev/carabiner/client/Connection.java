@@ -320,8 +320,8 @@ final class Connection implements MemberSocket.Listener {
         } else if (message instanceof ServerMessage.Event event && event.name().equals(LeavingEvent.NAME)) {
             LeavingEvent.parse(event.data()).ifPresent(leaving -> drain(from, leaving));
         } else if (message.respondsTo(HealthProbe.ID)) {
-            probe.onResponse(message instanceof ServerMessage.Result);
-            if (message instanceof ServerMessage.Failure) {
+            probe.onResponse(message);
+            if (probe.hasFailed()) {
                 onResponse(true);
             }
         } else if (up) {
@@ -482,11 +482,18 @@ final class Connection implements MemberSocket.Listener {
         if (calls.anyOverdueAt(
                 nowNanos, isMerelySlow(nowNanos) ? Request.SLOW_MEMBER_TIMEOUT : Request.SILENCE_TIMEOUT)) {
             leave("it is not responding");
-        } else if (probe.hasFailed() && rotation.hasOthers() && calls.anyRenewalLateAt(nowNanos)) {
-            leave("it has no quorum, and a renewal is late");
+        } else if (calls.anyRenewalInFlight(call -> risksLease(call, nowNanos))) {
+            leave("a renewal is late");
         } else if (takesTimeouts() && probe.takeRequest(nowNanos)) {
             send(HealthProbe.REQUEST);
         }
+    }
+
+    /** Whether a renewal should go to another member, while its lease still has the time for that. */
+    boolean risksLease(Request renewal, long nowNanos) {
+        return rotation.hasOthers()
+                && (renewal.hasTimedOutAt(nowNanos)
+                        || (probe.hasFailed() && renewal.isOverdueAt(nowNanos, HealthProbe.DELAY)));
     }
 
     private boolean isMerelySlow(long nowNanos) {

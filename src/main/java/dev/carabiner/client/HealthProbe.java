@@ -1,6 +1,7 @@
 package dev.carabiner.client;
 
 import dev.carabiner.internal.base.text.OwnJson;
+import dev.carabiner.internal.protocol.LockFailures;
 import dev.carabiner.internal.protocol.Op;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -9,8 +10,8 @@ import java.util.OptionalLong;
 /**
  * Tells a slow member from one that is cut off or stuck. While responses are late or
  * {@code unavailable}, the client asks for {@code cluster.health}, which passes the member's queues.
- * If that succeeds, no other member would do better, and a failover would send every call again.
- * Pure; one for each socket.
+ * While that is answered without {@code noQuorum}, no other member would do better, and a failover
+ * would send every call again. Pure; one for each socket.
  */
 final class HealthProbe {
     /** The ids of calls begin at 1. */
@@ -48,13 +49,14 @@ final class HealthProbe {
         return true;
     }
 
-    void onResponse(boolean healthy) {
+    void onResponse(ServerMessage response) {
         inFlight = false;
-        inDoubt = !healthy;
-        failures = healthy ? 0 : failures + 1;
+        inDoubt = response instanceof ServerMessage.Failure refusal
+                && refusal.failure().details().containsKey(LockFailures.NO_QUORUM);
+        failures = inDoubt ? failures + 1 : 0;
     }
 
-    /** Whether the last response was a failure. */
+    /** Whether the last response said that the member has no quorum. */
     boolean hasFailed() {
         return failures > 0;
     }

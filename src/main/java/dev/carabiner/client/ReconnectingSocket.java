@@ -460,9 +460,7 @@ final class ReconnectingSocket {
         /** A holder counts from its call, so it does not matter which member has renewed the lease. */
         @Override
         public void onLateResult(ServerMessage.Result message) {
-            if (calls.find(message.id()).filter(Request::renews).isPresent()) {
-                calls.remove(message.id()).ifPresent(call -> call.succeed(message.result()));
-            }
+            calls.removeRenewal(message.id()).ifPresent(call -> call.succeed(message.result()));
         }
 
         @Override
@@ -477,9 +475,10 @@ final class ReconnectingSocket {
                     message.id().flatMap(id -> calls.removeRefused(id, message.failure(), ticker.nanoTime()));
             refused.ifPresent(call -> call.refuse(message.failure()));
             if (message.failure().code() == ErrorCode.UNAVAILABLE
-                    && refused.filter(call -> call.hasTimedOutAt(ticker.nanoTime()))
-                            .isPresent()) {
-                connection.ifPresent(current -> current.leave("it has not renewed a lease in time"));
+                    && refused.filter(Request::renews).isPresent()) {
+                connection
+                        .filter(current -> current.risksLease(refused.get(), ticker.nanoTime()))
+                        .ifPresent(current -> current.leave("a renewal has failed"));
             }
             if (message.failure().code() == ErrorCode.INTERNAL) {
                 // A member that is cut off responds so to a change, and must not seem healthy for it.

@@ -33,7 +33,7 @@ final class Request {
     static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(10);
     /**
      * How long after the end of the wait one member may take to respond before the client leaves
-     * it. Members respond within 2 s or never; the rest is for slow networks and busy machines.
+     * it. Members usually respond within 2 s; the rest is for slow networks and busy machines.
      */
     static final Duration SILENCE_TIMEOUT = Duration.ofSeconds(4);
 
@@ -154,9 +154,9 @@ final class Request {
         args.remove(RenewalTimeout.FIELD);
     }
 
-    /** Whether this is a renewal that has waited as long as it asked to. Another member is its last chance. */
+    /** Whether this renewal has waited as long as it asked to. */
     boolean hasTimedOutAt(long nowNanos) {
-        long millis = renews() ? millisOf(args, RenewalTimeout.FIELD) : 0;
+        long millis = millisOf(args, RenewalTimeout.FIELD);
         return millis > 0
                 && sentNanos
                         .filter(sent -> (nowNanos - sent) / 1_000_000 >= millis)

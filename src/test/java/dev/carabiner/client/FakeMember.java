@@ -102,8 +102,12 @@ final class FakeMember {
     }
 
     static void fail(ServerWebSocket socket, JsonObject request, String code) {
+        fail(socket, request, code, new JsonObject());
+    }
+
+    static void fail(ServerWebSocket socket, JsonObject request, String code, JsonObject details) {
         JsonObject error =
-                new JsonObject().put("code", code).put("message", "said").put("details", new JsonObject());
+                new JsonObject().put("code", code).put("message", "said").put("details", details);
         say(
                 socket,
                 new JsonObject()

@@ -83,7 +83,7 @@ final class SlowMemberIT {
     void member_withoutAQuorum_isLeftAtTheFirstSignIfARenewalIsLate() {
         first.answer((socket, request) -> {
             if (HEALTH.equals(request.getString("op"))) {
-                FakeMember.fail(socket, request, "unavailable");
+                FakeMember.fail(socket, request, "unavailable", JsonObject.of("noQuorum", true));
             }
         });
 

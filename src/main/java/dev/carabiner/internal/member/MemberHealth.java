@@ -1,6 +1,8 @@
 package dev.carabiner.internal.member;
 
+import dev.carabiner.ErrorCode;
 import dev.carabiner.MemberState;
+import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.ports.RaftStatus;
 import dev.carabiner.internal.ports.RingView;
 import dev.carabiner.internal.ports.SharedRing;
@@ -8,6 +10,7 @@ import dev.carabiner.internal.ports.Ticker;
 import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.protocol.LockFailures;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -22,8 +25,6 @@ import java.util.function.Supplier;
 final class MemberHealth {
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
 
-    /** After a failed check. Clients stay with a slow member only while it has a recent contact. */
-    private static final Duration RETRY_DELAY = Duration.ofMillis(500);
     /** Long enough for a change of leader between two checks. */
     private static final Duration CONTACT_TIMEOUT = Duration.ofSeconds(6);
 
@@ -48,18 +49,18 @@ final class MemberHealth {
         this.ticker = ticker;
     }
 
-    /** Begins the checks, which go on until the member has handed over its shards. Call this once, when it has just joined. */
-    void follow(Timers timers, BooleanSupplier handedOver) {
-        note(findIn(ring.view()), timers, handedOver);
+    /** Begins the checks, which go on until the member leaves. Call this once, when it has just joined. */
+    void follow(Timers timers, BooleanSupplier leaving) {
+        note(findIn(ring.view()), timers, leaving);
     }
 
-    private void note(Finding finding, Timers timers, BooleanSupplier handedOver) {
+    private void note(Finding finding, Timers timers, BooleanSupplier leaving) {
         long now = ticker.nanoTime();
         ready = ready.after(finding.obstacles().isEmpty(), finding.othersWork(), now);
         reasonsNotReady = ready.reasonsNotReady(finding.obstacles(), now);
-        Timers.Timer unused = timers.within(finding.obstacles().isEmpty() ? CHECK_INTERVAL : RETRY_DELAY, () -> {
-            if (!handedOver.getAsBoolean()) {
-                find().onSuccess(next -> note(next, timers, handedOver));
+        Timers.Timer unused = timers.within(CHECK_INTERVAL, () -> {
+            if (!leaving.getAsBoolean()) {
+                find().onSuccess(next -> note(next, timers, leaving));
             }
         });
     }
@@ -72,8 +73,12 @@ final class MemberHealth {
     /** Unlike readiness, this also fails when no other member would do better. */
     Duration requireQuorumContact() {
         Duration age = Duration.ofNanos(ticker.nanoTime() - contactNanos);
-        if (isCutOff(raft.get()) || age.compareTo(CONTACT_TIMEOUT) > 0) {
-            throw LockFailures.unavailable("this member last reached a quorum " + age.toSeconds() + " s ago");
+        boolean cutOff = isCutOff(raft.get());
+        if (cutOff || age.compareTo(CONTACT_TIMEOUT) > 0) {
+            throw new OperationFailure(
+                    ErrorCode.UNAVAILABLE,
+                    "this member last reached a quorum " + age.toSeconds() + " s ago",
+                    cutOff ? JsonObject.of(LockFailures.NO_QUORUM, true) : JsonObject.of());
         }
         if (ring.view().lockRing().isEmpty()) {
             throw LockFailures.unavailable("the ring has too few active members");

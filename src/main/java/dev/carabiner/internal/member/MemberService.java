@@ -306,7 +306,7 @@ public final class MemberService {
         LockEventsOnBus events = new LockEventsOnBus(vertx, locks.member().watches(), ClusterMember.LOCK_EVENTS);
         cluster.onLockEventConsumers(locks.coordination(), events::listenedTo);
         // Not on the coordination context: if that hangs, the checks have to find out.
-        here.health().follow(new ContextTimers(Contexts.create(vertx)), served.future()::isComplete);
+        here.health().follow(new ContextTimers(Contexts.create(vertx)), leaving::get);
         locks.coordination()
                 .runOnContext(now -> files.start(
                         locks.member().diagnosis().surveys(),

@@ -3,6 +3,7 @@ package dev.carabiner.internal.member;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.ports.ManualRing;
 import dev.carabiner.internal.ports.ManualTime;
 import dev.carabiner.internal.ports.RaftStatus;
@@ -137,6 +138,9 @@ final class MemberHealthTest {
                 Map.of(),
                 Optional.of("m1")));
 
-        assertThatThrownBy(health::requireQuorumContact).hasMessageContaining("quorum");
+        assertThatThrownBy(health::requireQuorumContact)
+                .isInstanceOfSatisfying(OperationFailure.class, failure -> assertThat(
+                                failure.details().getBoolean("noQuorum"))
+                        .isTrue());
     }
 }

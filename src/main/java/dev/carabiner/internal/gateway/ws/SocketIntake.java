@@ -251,7 +251,7 @@ final class SocketIntake {
             refuse(message, backlogFull());
         } else if (queued.isAcquire() && isOfLiveLease(queued)) {
             backlog.addUrgent(queued); // An acquire of a live lease renews it.
-        } else if (message.op().equals(Op.CLUSTER_HEALTH.label())) {
+        } else if (message.op().equals(Op.CLUSTER_HEALTH.label()) && outlet.hasRoom()) {
             backlog.addUrgent(queued); // Without its response, a client takes a slow member for dead.
         } else {
             backlog.add(queued);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.lock.messages.MemberMessage;
 import dev.carabiner.internal.lock.rules.LockCommand;
-import dev.carabiner.internal.lock.rules.LockLimits;
 import dev.carabiner.internal.lock.rules.LockReply;
 import dev.carabiner.internal.lock.rules.Push;
 import dev.carabiner.internal.ports.ManualRing;
@@ -106,8 +105,7 @@ final class ClosedConnectionsTest {
 
     @Test
     void claim_formerOwnerCannotBeReached_isNotWaitedFor() {
-        cluster.lose((to, message) -> message instanceof MemberMessage.HandOver
-                || (to.equals("m1") && message instanceof MemberMessage.Claimed));
+        lose(MemberMessage.HandOver.class);
         cluster.ring("m2", ManualRing.viewOf(2, List.of("m2"), List.of("m1")));
         cluster.time.passMillis(50);
         cluster.disconnect("m1", "m2");
@@ -121,7 +119,6 @@ final class ClosedConnectionsTest {
         cluster.time.passMillis(50);
         assertThat(late.isComplete()).isFalse();
         cluster.ring(3, List.of("m2"), List.of("m1"));
-        cluster.time.pass(LockLimits.RECLAIM_PERIOD);
         assertThat(cluster.now(late).token()).isEqualTo(cluster.tokens().get(0));
         assertThat(cluster.holders()).containsExactly("a");
     }
