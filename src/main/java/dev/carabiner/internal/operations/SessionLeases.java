@@ -8,12 +8,14 @@ import dev.carabiner.internal.lock.documents.LockDocuments;
 import dev.carabiner.internal.lock.rules.LockReply;
 import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.lock.service.LockMember;
+import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.protocol.Cancelled;
 import dev.carabiner.internal.protocol.LeaseArgs;
 import dev.carabiner.internal.protocol.ReleaseArgs;
 import dev.carabiner.internal.protocol.Released;
 import dev.carabiner.internal.protocol.RenewAllArgs;
 import dev.carabiner.internal.protocol.RenewArgs;
+import dev.carabiner.internal.protocol.RenewalTimeout;
 import dev.carabiner.internal.protocol.Renewed;
 import dev.carabiner.internal.protocol.RenewedAll;
 import dev.carabiner.internal.values.FencingToken;
@@ -23,6 +25,7 @@ import dev.carabiner.internal.values.LeaseKey;
 import dev.carabiner.internal.values.LeaseRequest;
 import dev.carabiner.internal.values.LockName;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -100,6 +103,7 @@ public final class SessionLeases {
             RenewAllArgs args, Principal principal, Function<LockName, Optional<OperationFailure>> access) {
         RenewedAll.Outcome[] outcomes = new RenewedAll.Outcome[args.leases().size()];
         Map<Integer, List<Renewal>> byShard = new LinkedHashMap<>();
+        Arrays.fill(outcomes, failed(LockOperations.noReply()));
         List<Future<?>> calls = new ArrayList<>();
 
         for (int i = 0; i < outcomes.length; i++) {
@@ -132,7 +136,25 @@ public final class SessionLeases {
                                 : failed(replies.cause());
                     }
                 })));
-        return Future.join(calls).transform(all -> Future.succeededFuture(new RenewedAll(Arrays.asList(outcomes))));
+        return allButSilent(calls).map(done -> new RenewedAll(Arrays.asList(outcomes)));
+    }
+
+    /**
+     * Completes when all calls have, or a while after the last that succeeded. A long timeout is for a
+     * slow cluster: one silent owner must not hold back the outcomes of the others.
+     */
+    private Future<Void> allButSilent(List<Future<?>> calls) {
+        Promise<Void> done = Promise.promise();
+        Timers.Timer[] silence = {() -> {}};
+        calls.forEach(call -> call.onSuccess(renewed -> {
+            silence[0].cancel();
+            silence[0] = locks.timers().after(RenewalTimeout.DEFAULT, done::tryComplete);
+        }));
+        Future.join(calls).onComplete(all -> {
+            silence[0].cancel();
+            done.tryComplete();
+        });
+        return done.future();
     }
 
     /** One lease of a bulk renewal, with its index and its subscription's sequence number. */

@@ -3,8 +3,10 @@ package dev.carabiner.internal.operations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.lock.messages.MemberMessage;
+import dev.carabiner.internal.lock.rules.LockReply;
 import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.lock.service.LockTestCluster;
+import dev.carabiner.internal.protocol.LeaseArgs;
 import dev.carabiner.internal.protocol.RenewAllArgs;
 import dev.carabiner.internal.protocol.RenewArgs;
 import dev.carabiner.internal.protocol.Renewed;
@@ -15,6 +17,7 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -88,5 +91,30 @@ final class SessionLeasesTest {
 
         assertThat(single.succeeded()).isTrue();
         assertThat(bulk.result().outcomes()).containsExactly(new RenewedAll.Succeeded(10_000));
+    }
+
+    @Test
+    void renewAll_withOneSilentOwner_reportsTheOthersWithinTwoSeconds() {
+        FencingToken token = cluster.hold("m2", "a").token();
+        // A lease without a token has a command of its own, as one of another shard would.
+        List<LeaseArgs> both = List.of(
+                new LeaseArgs(LockTestCluster.LOCK, new LeaseId("a"), Optional.of(token)),
+                new LeaseArgs(LockTestCluster.LOCK, new LeaseId("b"), Optional.empty()));
+        cluster.lose((to, message) -> message instanceof MemberMessage.Replies);
+        Future<RenewedAll> bulk = leases.renewAll(
+                new RenewAllArgs(both, Duration.ofSeconds(8)), Principal.ANYBODY, lock -> Optional.empty());
+        cluster.time.passMillis(10);
+
+        var renewed = new LockReply.Each(List.of(new LockReply.Renewed(token, 10_000)));
+        cluster.replay(
+                "m2",
+                new MemberMessage.Replies(
+                        1,
+                        List.of(new MemberMessage.Replies.AttemptReply(
+                                cluster.member("m2").lastAttempt(), renewed))));
+        cluster.time.passMillis(1_900);
+
+        assertThat(bulk.result().outcomes())
+                .hasExactlyElementsOfTypes(RenewedAll.Succeeded.class, RenewedAll.Failed.class);
     }
 }

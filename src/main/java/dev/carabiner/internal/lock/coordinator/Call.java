@@ -34,6 +34,8 @@ public final class Call {
 
     /** Earlier attempts stay open, or each reply of a slow owner would arrive too late. */
     private static final int OPEN_ATTEMPT_LIMIT = 4;
+    /** The same for a renewal, which may wait for 8 s. */
+    private static final int OPEN_RENEWAL_LIMIT = 8;
 
     /** After this number of {@code moved} replies, the pause grows by the same factor. */
     private static final int QUICK_MOVE_LIMIT = 10;
@@ -171,7 +173,7 @@ public final class Call {
 
     private void sendTo(String owner, long now) {
         AttemptId attempt = route.outbox.nextAttempt();
-        while (openAttempts.size() >= OPEN_ATTEMPT_LIMIT) {
+        while (openAttempts.size() >= (target().isRenewal() ? OPEN_RENEWAL_LIMIT : OPEN_ATTEMPT_LIMIT)) {
             route.outbox.close(openAttempts.remove(0));
         }
         openAttempts.add(attempt.number());

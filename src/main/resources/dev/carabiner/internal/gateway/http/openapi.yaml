@@ -416,7 +416,7 @@ paths:
         Each lease is renewed or refused by itself, as by `lock.renew`, so read `failed` even if the status is 200. The
         whole request fails if an entry is malformed, or if the outcome for every lease is `unavailable`. Safe to retry.
 
-        The response waits for the slowest owner, up to `timeout`. Renew leases with a `ttl` under 5 s one by one.
+        The response waits for the slowest owner, up to 2 s longer than for the others. Renew leases with a `ttl` under 5 s one by one.
       security: [{}, {token: ['lock:write']}]
       requestBody:
         required: true
