@@ -68,6 +68,7 @@ final class OrderingRuleTest {
                 named("AcquireBacklog", CongestedQueue.of(MemberQueues::acquireBacklog)),
                 named("UnsentCalls", CongestedQueue.of(RouterQueue::drain)),
                 named("LaneInbox", CongestedQueue.of(InboxQueues::inbox)),
+                named("LaneInbox of a new owner", CongestedQueue.of(InboxQueues::ofANewOwner)),
                 named("LaneInbox after a failed batch", CongestedQueue.of(InboxQueues::afterAFailedBatch)));
     }
 

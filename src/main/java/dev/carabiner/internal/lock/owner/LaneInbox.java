@@ -37,7 +37,7 @@ final class LaneInbox {
     /** The age by which the coordinator has given up on a command other than a wait, or has repeated it. */
     private static final Duration STALE_TIMEOUT = Duration.ofSeconds(4);
 
-    /** How many commands other than renewals and reclaims the first batch of a new owner takes. */
+    /** How many releases the first batch of a new owner takes, and how many acquires or reads. */
     private static final int FIRST_BATCH_LIMIT = 4;
 
     private final Watermarks watermarks;
@@ -204,46 +204,41 @@ final class LaneInbox {
      * than renewals and releases get half of the batch.
      */
     List<LockCommand> next(int limit) {
-        if (slowStart.isEmpty()) {
-            return take(
-                    limit,
-                    LockCommand.RenewalOrRelease.class::isInstance,
-                    weight <= limit ? limit : Math.max(1, limit / 2));
-        }
-        // Reclaims pass too: until they are in, each acquire has to queue, which triples its cost.
-        int others = slowStart.getAsInt();
-        List<LockCommand> batch = take(
-                limit,
-                command -> command instanceof LockCommand.Renewal || command instanceof LockCommand.Reclaim,
-                others);
-        slowStart = slots.isEmpty() || 2 * others >= limit ? OptionalInt.empty() : OptionalInt.of(2 * others);
-        return batch;
-    }
-
-    private List<LockCommand> take(int limit, Predicate<LockCommand> isUrgent, int limitOfOthers) {
         List<LockCommand> batch = new ArrayList<>();
         ArrayDeque<Slot> passed = new ArrayDeque<>();
         Set<LeaseKey> passedKeys = new HashSet<>();
         int room = limit;
-        int roomOfOthers = limitOfOthers;
+        int roomOfReleases = slowStart.orElse(limit);
+        int roomOfOthers = slowStart.orElse(weight <= limit ? limit : Math.max(1, limit / 2));
         while (!slots.isEmpty() && room > 0) {
             Slot slot = slots.remove();
             LockCommand command = slot.command;
+            boolean isRelease = command instanceof LockCommand.RenewalOrRelease && !goesFirst(command);
+            boolean fits =
+                    goesFirst(command) || (isRelease ? roomOfReleases > 0 : roomOfOthers > 0 && passed.isEmpty());
             if (isClosed(command)) {
                 forget(slot);
-            } else if (roomOfOthers > 0
-                    || (isUrgent.test(command) && Collections.disjoint(passedKeys, keysOf(command)))) {
+            } else if (fits && (passed.isEmpty() || Collections.disjoint(passedKeys, keysOf(command)))) {
                 forget(slot);
                 batch.add(command);
                 room -= weightOf(command);
-                roomOfOthers -= isUrgent.test(command) ? 0 : weightOf(command);
+                roomOfReleases -= isRelease ? 1 : 0;
+                roomOfOthers -= isRelease || goesFirst(command) ? 0 : weightOf(command);
             } else {
                 passed.push(slot);
                 passedKeys.addAll(keysOf(command));
             }
         }
         passed.forEach(slots::addFirst);
+        int doubled = 2 * slowStart.orElse(limit);
+        slowStart = slots.isEmpty() || doubled >= limit ? OptionalInt.empty() : OptionalInt.of(doubled);
         return batch;
+    }
+
+    /** Until a new owner has the reclaims, each acquire has to queue, and needs a confirmation. */
+    private boolean goesFirst(LockCommand command) {
+        return command instanceof LockCommand.Renewal
+                || (command instanceof LockCommand.Reclaim && slowStart.isPresent());
     }
 
     /** A reclaim needs no order: a command that ends one of its waits leaves a tombstone. */

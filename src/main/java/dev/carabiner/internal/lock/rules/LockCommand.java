@@ -30,7 +30,7 @@ public sealed interface LockCommand {
         List<LeaseKey> leases();
     }
 
-    /** Extends leases that their holders already have. */
+    /** Extends leases, which end if it is late. */
     sealed interface Renewal extends RenewalOrRelease {}
 
     /** A renewal or release that concerns a single lease. */
@@ -156,7 +156,7 @@ public sealed interface LockCommand {
      *     now. A coordinator sends such a confirm right after a release, so that one commit hands
      *     the lock over
      */
-    record Confirm(AttemptId origin, long invocation, LeaseKey key, FencingToken token) implements OfLease {
+    record Confirm(AttemptId origin, long invocation, LeaseKey key, FencingToken token) implements OfLease, Renewal {
         InvocationId invocationId() {
             return new InvocationId(origin.coordinator(), invocation);
         }

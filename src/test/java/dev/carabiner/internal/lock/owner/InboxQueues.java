@@ -15,14 +15,20 @@ public final class InboxQueues {
     private InboxQueues() {}
 
     public static List<LeaseOp> inbox(List<LeaseOp> arrivals) {
-        return drain(filled(arrivals));
+        return drain(filled(arrivals), BATCH);
+    }
+
+    public static List<LeaseOp> ofANewOwner(List<LeaseOp> arrivals) {
+        LaneInbox inbox = filled(arrivals);
+        inbox.startSlowly();
+        return drain(inbox, LockLimits.DEFAULT.batch());
     }
 
     /** The lane puts a batch back if the rules have thrown. */
     public static List<LeaseOp> afterAFailedBatch(List<LeaseOp> arrivals) {
         LaneInbox inbox = filled(arrivals);
         inbox.putBack(inbox.next(BATCH));
-        return drain(inbox);
+        return drain(inbox, BATCH);
     }
 
     private static LaneInbox filled(List<LeaseOp> arrivals) {
@@ -34,10 +40,10 @@ public final class InboxQueues {
         return inbox;
     }
 
-    private static List<LeaseOp> drain(LaneInbox inbox) {
+    private static List<LeaseOp> drain(LaneInbox inbox, int batch) {
         List<LeaseOp> left = new ArrayList<>();
         while (!inbox.isEmpty()) {
-            inbox.next(BATCH).forEach(command -> left.add(LeaseOp.of(command)));
+            inbox.next(batch).forEach(command -> left.add(LeaseOp.of(command)));
         }
         return left;
     }
