@@ -96,12 +96,14 @@ final class MemberLeave {
                     : Future.failedFuture(LockFailures.unavailable("the cluster has no quorum"));
         }
         // A write of the ring that is merely late still takes effect, and the handover must not be cut short.
-        return membership.leave().transform(left -> handedOver()
-                .recover(late -> Future.failedFuture(
-                        left.succeeded()
-                                ? late
-                                : LockFailures.unavailable("the ring register is not responding: "
-                                        + left.cause().getMessage()))));
+        return membership
+                .leave()
+                .transform(left -> left.succeeded()
+                        ? handedOver()
+                        : handedOver()
+                                .transform(over -> Future.failedFuture(
+                                        LockFailures.unavailable("the ring register is not responding: "
+                                                + left.cause().getMessage()))));
     }
 
     private Future<Void> handedOver() {
@@ -119,7 +121,7 @@ final class MemberLeave {
             // more, so that these seconds count from now.
             member.coordinator().reclaimer().reclaimAll();
             done.succeed();
-        } else if (System.nanoTime() - deadlineNanos >= 0) {
+        } else if (cluster.raftStatus().isLost() || System.nanoTime() - deadlineNanos >= 0) {
             done.fail(LockFailures.unavailable(
                     "shards not taken over in time: " + member.serving() + " (the member leaves anyway)"));
         } else {

@@ -71,12 +71,16 @@ public final class MemberDrain {
     Future<JsonObject> drain(DrainArgs args) {
         JsonObject result = new JsonObject().put("name", args.name()).put("drained", true);
         // Refresh the ring: the target may have joined or left a moment ago.
-        return ring.refresh()
+        return freshRing()
                 .recover(noResponse -> Future.failedFuture(LockFailures.unavailable(
                         "the ring register is not responding; the cluster may have no quorum")))
                 .map(view -> find(view, args))
                 .compose(member -> member.id().equals(memberId) ? drainSelf() : forward(member))
                 .map(gone -> result);
+    }
+
+    private Future<RingView> freshRing() {
+        return ring.refresh().timeout(1, TimeUnit.SECONDS);
     }
 
     private static Member find(RingView view, DrainArgs args) {
@@ -109,7 +113,7 @@ public final class MemberDrain {
     private Future<Void> succeedIfGone(Member member) {
         OperationFailure noResponse = LockFailures.unavailable(
                 member.name() + " did not respond; it may or may not be leaving (see GET /v1/members)");
-        return ring.refresh()
+        return freshRing()
                 .compose(view ->
                         view.members().stream().anyMatch(other -> other.id().equals(member.id()))
                                 ? Future.failedFuture(noResponse)
@@ -119,7 +123,7 @@ public final class MemberDrain {
 
     private Future<Void> drainSelf() {
         // Refresh the ring here too: other members may have joined or left a moment ago.
-        return ring.refresh().otherwise(noResponse -> ring.view()).compose(view -> isLast(view) ? refused() : leave());
+        return freshRing().otherwise(noResponse -> ring.view()).compose(view -> isLast(view) ? refused() : leave());
     }
 
     private boolean isLast(RingView view) {

@@ -66,6 +66,7 @@ final class ShardClaim {
     private final LaneContext context;
     private final int shard;
     private final Register register;
+    private final LaneInbox inbox;
     private final Function<String, Optional<HandoverState>> receivedHandover;
     private final Promise<Optional<ShardLane.Serving>> outcome = Promise.promise();
 
@@ -89,10 +90,12 @@ final class ShardClaim {
             LaneContext context,
             int shard,
             Register register,
+            LaneInbox inbox,
             Function<String, Optional<HandoverState>> receivedHandover) {
         this.context = context;
         this.shard = shard;
         this.register = register;
+        this.inbox = inbox;
         this.receivedHandover = receivedHandover;
     }
 
@@ -213,7 +216,7 @@ final class ShardClaim {
 
     /** A shard serves nobody while it moves. If all large ones moved together, each would take as long as all. */
     private void requestInTurn(Ownership.OwnerEpoch former, Buffer value) {
-        if (value.length() < LARGE_SHARD_BYTES || !handsOverInTurns(former) || context.takeTurn(outcome.future())) {
+        if (value.length() < LARGE_SHARD_BYTES || !handsOverInTurns(former) || hasTurn()) {
             requestHandover(former);
         } else {
             later(() -> awaitTurn(former));
@@ -223,12 +226,17 @@ final class ShardClaim {
     private void awaitTurn(Ownership.OwnerEpoch former) {
         if (closed || !handsOverInTurns(former) || !context.owns(context.ring().view(), shard)) {
             readRing();
-        } else if (context.takeTurn(outcome.future())) {
+        } else if (hasTurn()) {
             refreshRing();
             requestHandover(former);
         } else {
             later(() -> awaitTurn(former));
         }
+    }
+
+    /** Commands that wait here reach no owner, so their leases would expire. Members of 0.4.0 send them at once. */
+    private boolean hasTurn() {
+        return context.takeTurn(outcome.future()) || !inbox.isEmpty();
     }
 
     private boolean handsOverInTurns(Ownership.OwnerEpoch former) {

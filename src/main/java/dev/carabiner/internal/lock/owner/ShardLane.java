@@ -124,7 +124,7 @@ public final class ShardLane {
         if (!isIdle() || closed || !context.owns(context.ring().view(), shard)) {
             return;
         }
-        ShardClaim started = new ShardClaim(context, shard, register, handoverInbox::received);
+        ShardClaim started = new ShardClaim(context, shard, register, inbox, handoverInbox::received);
         claim = started;
         started.run(ringIsNew).onSuccess(outcome -> {
             claim = null;

@@ -713,8 +713,17 @@ final class ShardLaneTest {
         successor.start();
 
         ring.show(ManualRing.viewOf(2, List.of("m2"), List.of("m1")));
-        cluster.time.passMillis(400);
+        cluster.time.passMillis(200);
         assertThat(sent).filteredOn(MemberMessage.HandOver.class::isInstance).hasSize(3);
+        var get = new MemberMessage.Commands.ShardCommand(
+                7, new LockCommand.Get(new AttemptId("old", 1), LockTestCluster.LOCK));
+        successor.onMessage(
+                MemberMessageCodec.encode(new MemberMessage.Commands(2, "old", 1, List.of(get)), Format.NEWEST));
+        cluster.time.passMillis(200);
+        assertThat(sent)
+                .filteredOn(MemberMessage.HandOver.class::isInstance)
+                .as("with the one for which a command waits")
+                .hasSize(4);
         cluster.time.passMillis(2_000);
 
         assertThat(successor.serving()).isEqualTo(8);

@@ -114,11 +114,8 @@ final class ClosedConnectionsTest {
         cluster.disconnect("m1", "m2");
         cluster.time.passMillis(50);
         assertThat(cluster.register.state().owner()).contains("m2");
-        // The former owner is alive and learns of it by its next write.
+        // The former owner is alive and follows the claim, although its ring is old.
         Future<Grant> late = cluster.acquire("m1", "a", 0);
-        cluster.time.passMillis(50);
-        assertThat(late.isComplete()).isFalse();
-        cluster.ring(3, List.of("m2"), List.of("m1"));
         assertThat(cluster.now(late).token()).isEqualTo(cluster.tokens().get(0));
         assertThat(cluster.holders()).containsExactly("a");
     }
