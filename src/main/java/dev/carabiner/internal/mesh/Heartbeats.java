@@ -18,6 +18,16 @@ final class Heartbeats {
     private long lastNanos;
     private long longestPeerStallNanos;
 
+    /** A connection that carries heartbeats. */
+    interface Monitored {
+        /** Sends a heartbeat, and returns for how long the peer has been silent. */
+        long beat(long passedNanos, long stallNanos);
+
+        long peerStallNanos();
+
+        void close(String reason);
+    }
+
     Heartbeats(Duration heartbeat, Duration timeout, long nowNanos) {
         this.heartbeatNanos = heartbeat.toNanos();
         this.timeoutNanos = timeout.toNanos();
@@ -26,12 +36,12 @@ final class Heartbeats {
     }
 
     /** Call this once in each heartbeat interval. */
-    void beat(Collection<MeshConnection> connections, long nowNanos) {
+    void beat(Collection<? extends Monitored> connections, long nowNanos) {
         long passed = nowNanos - lastNanos;
         lastNanos = nowNanos;
         stalls.record(Math.max(0, passed - heartbeatNanos), nowNanos);
         longestPeerStallNanos = 0;
-        for (MeshConnection connection : connections) {
+        for (Monitored connection : connections) {
             longestPeerStallNanos = Math.max(longestPeerStallNanos, connection.peerStallNanos());
             long silent = connection.beat(Math.min(passed, heartbeatNanos), stalls.longestNanos());
             if (silent > allowedNanos(connection.peerStallNanos())) {

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Used only on the coordination context.
  */
-final class MeshConnection {
+final class MeshConnection implements Heartbeats.Monitored {
     private static final Logger LOG = System.getLogger(Mesh.class.getName());
 
     /** The most bytes in one write. */
@@ -383,7 +383,8 @@ final class MeshConnection {
      * @param stallNanos the longest recent stall of this member's event loop
      * @return how long the peer has been silent
      */
-    long beat(long passedNanos, long stallNanos) {
+    @Override
+    public long beat(long passedNanos, long stallNanos) {
         silentNanos = reads != readsAtBeat ? 0 : silentNanos + passedNanos;
         readsAtBeat = reads;
         if (isOpen()) {
@@ -395,12 +396,14 @@ final class MeshConnection {
     }
 
     /** Returns the longest recent stall of the peer's event loop, from its latest heartbeat. */
-    long peerStallNanos() {
+    @Override
+    public long peerStallNanos() {
         return peerStallNanos;
     }
 
     /** Closes the connection at once. Queued messages are lost. */
-    void close(String reason) {
+    @Override
+    public void close(String reason) {
         // The socket's own close first sends the pending bytes, which can take forever if the peer
         // is cut off.
         var unused = Channels.of(socket).close();

@@ -4,6 +4,7 @@ import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.access.Access;
 import dev.carabiner.internal.access.Caller;
+import dev.carabiner.internal.base.timing.Deadlines;
 import dev.carabiner.internal.base.trace.RequestId;
 import dev.carabiner.internal.base.trace.RequestIds;
 import dev.carabiner.internal.hotkeys.HotDocuments;
@@ -49,7 +50,6 @@ import dev.carabiner.internal.protocol.RingDocuments;
 import dev.carabiner.internal.protocol.WatchArgs;
 import dev.carabiner.internal.protocol.WelcomeDocument;
 import dev.carabiner.internal.vertx.CallerPromise;
-import dev.carabiner.internal.vertx.ContextTimers;
 import dev.carabiner.internal.vertx.Contexts;
 import dev.carabiner.ring.HashRing;
 import dev.carabiner.ring.MovedRange;
@@ -63,7 +63,6 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
@@ -115,8 +114,7 @@ public final class MemberOperations implements Operations {
         this.hotKeys = hotKeys;
         this.entities = entities;
         this.counters = new CounterOperations(counters);
-        this.intake = new CallIntake(
-                new ContextTimers(coordination), locks.coordinator().capacity()::refuse);
+        this.intake = new CallIntake(locks.timers(), locks.coordinator().capacity()::refuse);
     }
 
     @Override
@@ -208,8 +206,8 @@ public final class MemberOperations implements Operations {
      * context, within {@link #RETIRE_TIMEOUT}.
      */
     Future<Void> runRetirement(Supplier<Future<Void>> step) {
-        return CallerPromise.call(vertx, coordination, () -> step.get()
-                .timeout(RETIRE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+        return CallerPromise.call(vertx, coordination, () -> new Deadlines(locks.timers())
+                .within(RETIRE_TIMEOUT, "retirement of a session", step.get())
                 .otherwiseEmpty());
     }
 
