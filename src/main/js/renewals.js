@@ -203,7 +203,9 @@ export class RenewalSchedule {
     const sentAt = this.#clock.now();
     for (const renewal of request) {
       renewal.request = request;
-      this.#repeatAt(renewal, sentAt + Math.min(Math.max(renewal.ttl / 6, 20), 3_000)); // The answer may be lost.
+      // The answer may be lost. But an early repeat in bulk would multiply the load on a slow owner.
+      const patience = request.length === 1 ? Math.min(renewal.ttl / 6, 3_000) : Math.min(renewal.ttl / 3, 8_000);
+      this.#repeatAt(renewal, sentAt + Math.max(patience, 20));
     }
     const leases = request.map(({ lease }) => lease.args);
     // A late answer is as valid as an early one. After half the ttl, a sixth is left for another member.

@@ -265,7 +265,12 @@ public final class RenewalSchedule {
             this.entries = entries;
             this.counted = !entries.get(0).goesAlone();
             this.open = entries.size();
-            this.retryTimer = context.after(entries.get(0).part(6, 20, 3_000), this::retry);
+            // A slow member still works on a bulk request. Sooner than the next regular renewal, a
+            // retry would multiply the load on an owner that is already behind.
+            Entry first = entries.get(0);
+            Duration patience =
+                    entries.size() == 1 ? first.part(6, 20, 3_000) : first.part(RENEWALS_PER_TTL, 20, 8_000);
+            this.retryTimer = context.after(patience, this::retry);
         }
 
         private void retry() {

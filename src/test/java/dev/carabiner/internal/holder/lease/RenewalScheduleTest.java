@@ -92,6 +92,18 @@ final class RenewalScheduleTest {
     }
 
     @Test
+    void lateResponseInBulk_isAwaitedUntilTheNextRenewalIsDue() {
+        delay = Duration.ofSeconds(5);
+        entries.subList(0, 32).forEach(entry -> entry.renewed(time.nanoTime(), 10_000));
+
+        time.passMillis(6_400);
+        assertThat(requests).isOne();
+
+        time.passMillis(400);
+        assertThat(requests).isEqualTo(2);
+    }
+
+    @Test
     void leasesThatHaveEnded_keepNoWindowOpen() {
         delay = Duration.ofMillis(1_500);
         entries.subList(0, 5_000).forEach(entry -> {
