@@ -102,7 +102,7 @@ public final class LockOperations {
                 LockReply.Each::replies);
     }
 
-    Future<Released> release(ReleaseArgs release, Principal principal) {
+    Future<Released> release(ReleaseArgs release, Principal principal, Object connection) {
         LeaseArgs args = release.lease();
         LeaseKey key = new LeaseKey(args.lock(), args.leaseId());
         long afterMillis = release.after().toMillis();
@@ -110,6 +110,7 @@ public final class LockOperations {
                 callForLease(
                                 args,
                                 principal,
+                                connection,
                                 origin -> afterMillis > 0
                                         ? new LockCommand.ReleaseAfter(
                                                 origin, key, args.token(), afterMillis, principal)
@@ -139,7 +140,10 @@ public final class LockOperations {
         LeaseKey key = new LeaseKey(args.lock(), args.leaseId());
         return send(
                 callForLease(
-                        args, principal, origin -> new LockCommand.Downgrade(origin, key, args.token(), principal)),
+                        args,
+                        principal,
+                        CallTarget.SHARED,
+                        origin -> new LockCommand.Downgrade(origin, key, args.token(), principal)),
                 LockReply.Downgraded.class,
                 reply -> new Downgraded(
                         args.lock(), args.leaseId(), reply.token().value()));
@@ -171,6 +175,7 @@ public final class LockOperations {
                         callForLease(
                                 args,
                                 principal,
+                                CallTarget.SHARED,
                                 origin -> new LockCommand.Cancel(origin, key, args.token(), principal)),
                         LockReply.Cancelled.class,
                         reply -> new Cancelled(
@@ -312,13 +317,13 @@ public final class LockOperations {
 
     /** Sends a command that concerns one lease, with the priority of a release. */
     private Future<Call.Result> callForLease(
-            LeaseArgs lease, Principal principal, Function<AttemptId, LockCommand> command) {
+            LeaseArgs lease, Principal principal, Object connection, Function<AttemptId, LockCommand> command) {
         LeaseKey key = new LeaseKey(lease.lock(), lease.leaseId());
         return afterAdmission(
                 lease,
                 principal,
                 waited -> call(
-                        CallTarget.release(locks.shardOf(key), key),
+                        CallTarget.release(locks.shardOf(key), key).from(connection),
                         LockCoordinator.REPLY_TIMEOUT.minus(waited),
                         command,
                         () -> true));

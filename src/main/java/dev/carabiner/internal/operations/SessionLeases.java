@@ -182,7 +182,7 @@ public final class SessionLeases {
     }
 
     public Future<Released> release(ReleaseArgs args, Principal principal) {
-        return operations.release(args, principal).onSuccess(released -> onEnded(args.lease(), released.token()));
+        return operations.release(args, principal, this).onSuccess(released -> onEnded(args.lease(), released.token()));
     }
 
     public Future<Cancelled> cancel(LeaseArgs args, Principal principal) {

@@ -3,6 +3,7 @@ package dev.carabiner.internal.lock.coordinator;
 import dev.carabiner.internal.values.LeaseKey;
 import dev.carabiner.internal.values.LockName;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,9 @@ final class UnsentCalls {
 
     // Owned by the coordination context.
     private final Set<Call> renewals = new LinkedHashSet<>();
-    private final Set<Call> releases = new LinkedHashSet<>();
+    /** By connection, so that a flood holds up no other one. The first is served next. */
+    private final Map<Object, Set<Call>> releases = new LinkedHashMap<>();
+
     private final Set<Call> acquires = new LinkedHashSet<>();
     // The calls that are not among the renewals, in their order of arrival, queued or not.
     private final Map<LeaseKey, Set<Call>> byLease = new HashMap<>();
@@ -58,7 +61,8 @@ final class UnsentCalls {
         if (renewals.remove(call)) {
             return;
         }
-        releases.remove(call);
+        releases.computeIfPresent(
+                call.target().connection(), (connection, same) -> same.remove(call) && same.isEmpty() ? null : same);
         acquires.remove(call);
         for (LeaseKey lease : call.target().leases()) {
             byLock.computeIfPresent(lease.lock(), (lock, same) -> same.remove(call) && same.isEmpty() ? null : same);
@@ -90,23 +94,35 @@ final class UnsentCalls {
 
     private Call nextReleaseOrAcquire() {
         position = (position + 1) % ACQUIRE_SHARE;
-        Call next = (releases.isEmpty() ? acquires : releases).iterator().next();
         if (position != 0) {
-            return next;
+            return nextInTurn();
         }
         // An acquire passes no call for its lock, because a try behind a release must find it free.
         return acquires.stream()
                 .filter(call ->
                         call.target().leases().stream().allMatch(lease -> isFirst(call, byLock.get(lease.lock()))))
                 .findFirst()
-                .orElse(next);
+                .orElseGet(this::nextInTurn);
+    }
+
+    /** Returns a release, and moves its connection to the end of the round; without one, an acquire. */
+    private Call nextInTurn() {
+        if (releases.isEmpty()) {
+            return acquires.iterator().next();
+        }
+        Set<Call> queue = releases.values().iterator().next();
+        Call next = queue.iterator().next();
+        releases.remove(next.target().connection());
+        releases.put(next.target().connection(), queue);
+        return next;
     }
 
     private void enqueueIfReady(Call call) {
         if (call.target().priority() == CallPriority.ACQUIRE) {
             acquires.add(call);
         } else if (call.target().leases().stream().allMatch(lease -> isFirst(call, byLease.get(lease)))) {
-            releases.add(call);
+            releases.computeIfAbsent(call.target().connection(), first -> new LinkedHashSet<>())
+                    .add(call);
         }
     }
 

@@ -364,6 +364,23 @@ final class LockRouterTest {
     }
 
     @Test
+    void release_behindTheFloodOfAnotherConnection_takesTurnsWithIt() {
+        owner(1, "m1");
+        IntStream.range(0, 2_000)
+                .forEach(i ->
+                        call(CallTarget.release(0, LockTestCluster.key("r" + i)).from("crowd"), "flood"));
+        asks.clear();
+        call(CallTarget.release(0, LockTestCluster.key("own")).from("bystander"), "own");
+
+        LongStream.rangeClosed(1, 3).forEach(number -> answer(number, REPLY));
+        time.settle();
+
+        assertThat(commands())
+                .extracting(command -> ((LockCommand.Get) command).lock().value())
+                .containsExactly("flood", "own", "flood");
+    }
+
+    @Test
     void acquire_behindManyReleases_passesAllButThoseOfItsLock() {
         owner(1, "m1");
         IntStream.range(0, 588).forEach(i -> call(CallTarget.release(0, LockTestCluster.key("r" + i)), "release"));
