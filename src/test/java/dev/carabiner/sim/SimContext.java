@@ -30,6 +30,7 @@ public final class SimContext implements Timers, Ticker {
     private final List<SimScheduler.Event> held = new ArrayList<>();
     private final List<Stop> stops = new ArrayList<>();
     private Duration wallOffset = Duration.ZERO;
+    private double share = 1;
     private long taskNanos;
     private long workedNanos;
     private Supplier<Duration> throttle = () -> Duration.ZERO;
@@ -128,7 +129,12 @@ public final class SimContext implements Timers, Ticker {
     /** Keeps this event loop busy for so much longer. Its later tasks, messages and timers wait, in order. */
     public void work(long nanos) {
         workedNanos += nanos;
-        busyUntilNanos = Math.max(busyUntilNanos, scheduler.nowNanos()) + nanos;
+        busyUntilNanos = Math.max(busyUntilNanos, scheduler.nowNanos()) + (long) (nanos / share);
+    }
+
+    /** Gives this loop only a part of a core, so that its {@link #work} takes longer. */
+    public void share(double ofACore) {
+        share = ofACore;
     }
 
     /** Lets this loop wait so long for a processor after each slice of 10 ms, as under a CPU quota. */

@@ -284,7 +284,7 @@ public final class SimGroup {
         return seat(id).consensus();
     }
 
-    SimHost node(String id) {
+    public SimHost node(String id) {
         return seat(id).node;
     }
 

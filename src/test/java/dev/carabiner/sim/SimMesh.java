@@ -36,6 +36,7 @@ public final class SimMesh {
     private double lateHellos;
     private double silentDeaths = 0.2;
     private int queue = 1_000;
+    private boolean heartbeats;
 
     /** What one member has of its connection to another. */
     private static final class End {
@@ -43,6 +44,7 @@ public final class SimMesh {
         final String peer;
         final Deque<Runnable> waiting = new ArrayDeque<>();
         Duration pause = Duration.ZERO;
+        long framesRead;
 
         @Nullable
         SimConnection current;
@@ -143,6 +145,20 @@ public final class SimMesh {
         silentDeaths = 0;
     }
 
+    /** Lets members detect a silence by their heartbeats, and not after a random time. That costs many events. */
+    public void useHeartbeats() {
+        heartbeats = true;
+    }
+
+    public boolean usesHeartbeats() {
+        return heartbeats;
+    }
+
+    /** How many frames a member has read from another. */
+    public long framesRead(String id, String peer) {
+        return end(id, peer).framesRead;
+    }
+
     /** Sends a frame: runs {@code arrival} at the receiver, unless it is lost. */
     public void send(String from, String to, Runnable arrival) {
         if (from.equals(to)) {
@@ -172,6 +188,7 @@ public final class SimMesh {
             if (receiver.current == connection && !stream.isLost(at)) {
                 stream.deliver(at, () -> {
                     if (receiver.current == connection) {
+                        receiver.framesRead++;
                         arrival.run();
                     }
                 });
@@ -366,7 +383,7 @@ public final class SimMesh {
     private void giveUpIf(BooleanSupplier silence, End end) {
         SimConnection current = end.current;
         later(end, detection(), () -> {
-            if (end.current == current && silence.getAsBoolean()) {
+            if (!heartbeats && end.current == current && silence.getAsBoolean()) {
                 close(end.self, end.peer);
             }
         });

@@ -36,7 +36,6 @@ public final class SimRegister {
     private Faults writeFaults = Faults.NONE;
     private boolean down;
     private long calls;
-    private Duration roundTrip = Duration.ZERO;
     private long leaderWrites;
     private Optional<SimGroup> group = Optional.empty();
     /** Who asked for each value that is on its way to the group, and when. */
@@ -228,11 +227,6 @@ public final class SimRegister {
         writes.clear();
     }
 
-    /** Makes each call take so much longer, as with a far quorum. */
-    public void roundTrip(Duration time) {
-        roundTrip = time;
-    }
-
     /** All applied writes, oldest first. */
     public List<Write> writes() {
         return Collections.unmodifiableList(writes);
@@ -352,8 +346,7 @@ public final class SimRegister {
         Promise<T> promise = Promise.promise();
         Fate fate = faults.draw(scheduler.random().nextDouble());
         Duration there = fate == Fate.LATE_REQUEST ? late(faults) : network.delay();
-        Duration back =
-                fate == Fate.LATE_ANSWER ? late(faults) : network.delay().plus(roundTrip);
+        Duration back = fate == Fate.LATE_ANSWER ? late(faults) : network.delay();
         if (down || !network.hasQuorum(id)) {
             if (scheduler.chance(0.5)) {
                 fail(context, promise, "no quorum");

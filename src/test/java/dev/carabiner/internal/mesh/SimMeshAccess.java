@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -41,6 +42,7 @@ public final class SimMeshAccess implements MeshAccess {
     private final RefusedMembers refused;
     private final PendingMessages pending = new PendingMessages();
     private final Map<String, SimMeshAccess> peers = new LinkedHashMap<>();
+    private final Map<String, Pulse> pulses = new LinkedHashMap<>();
     private final Map<String, Hello> hellos = new HashMap<>();
     private final Map<Traffic, BiConsumer<String, Buffer>> receivers = new EnumMap<>(Traffic.class);
     private final List<Consumer<String>> closeListeners = new ArrayList<>();
@@ -118,7 +120,7 @@ public final class SimMeshAccess implements MeshAccess {
     private void tick() {
         var unused = context.within(heartbeat, this::tick);
         long now = context.nanoTime();
-        heartbeats.beat(List.of(), now);
+        heartbeats.beat(wires.usesHeartbeats() ? List.copyOf(pulses.values()) : List.of(), now);
         long longestNanos = heartbeats.timeoutNanos();
         for (SimMeshAccess peer : peers.values()) {
             longestNanos = Math.max(longestNanos, peer.heartbeats.timeoutNanos());
@@ -146,6 +148,7 @@ public final class SimMeshAccess implements MeshAccess {
         sameName.ifPresent(other -> wires.close(id(), other.context.isKilled() ? other.id() : id));
         if (wires.isConnected(id(), id)) {
             peers.put(id, peer);
+            pulses.put(id, new Pulse(peer));
             sendHello(peer);
             pending.take(id).forEach(waiting -> transmit(peer, waiting.traffic(), waiting.message()));
         }
@@ -155,6 +158,7 @@ public final class SimMeshAccess implements MeshAccess {
         hellos.remove(id);
         if (!wires.isConnected(id(), id)) {
             peers.remove(id);
+            pulses.remove(id);
         }
         closeListeners.forEach(listener -> listener.accept(id));
     }
@@ -267,5 +271,37 @@ public final class SimMeshAccess implements MeshAccess {
     @Override
     public Optional<String> outdatedMember() {
         return refused.olderThan(hello.formats());
+    }
+
+    /** The heartbeats of one connection. */
+    private final class Pulse implements Heartbeats.Monitored {
+        private final SimMeshAccess peer;
+        private long framesAtBeat;
+        private long silentNanos;
+        private long peerStallNanos;
+
+        Pulse(SimMeshAccess peer) {
+            this.peer = peer;
+        }
+
+        @Override
+        public long beat(long passedNanos, long stallNanos) {
+            long frames = wires.framesRead(id(), peer.id());
+            silentNanos = frames == framesAtBeat ? silentNanos + passedNanos : 0;
+            framesAtBeat = frames;
+            wires.send(
+                    id(), peer.id(), () -> Objects.requireNonNull(peer.pulses.get(id())).peerStallNanos = stallNanos);
+            return silentNanos;
+        }
+
+        @Override
+        public long peerStallNanos() {
+            return peerStallNanos;
+        }
+
+        @Override
+        public void close(String reason) {
+            wires.close(id(), peer.id());
+        }
     }
 }

@@ -59,6 +59,32 @@ final class LoadMutants {
                     "No timer multiplies requests while an owner is slow.",
                     failing("LockRouterTest#calls_toASlowOwner_areNotRepeatedButForOneProbeASecond"),
                     edit("LossProbe", "if (attempt < newestReplied)", "if (true)")),
+            Mutant.of(
+                    "releases take no turns",
+                    "A flood of releases holds up no other connection.",
+                    failing("LockRouterTest#release_behindTheFloodOfAnotherConnection_takesTurnsWithIt"),
+                    edit("UnsentCalls", "releases.remove(next.target().connection());", "")),
+            Mutant.of(
+                    "a bulk renewal is repeated early",
+                    "Late responses do not multiply renewals.",
+                    failing("RenewalScheduleTest#lateResponseInBulk_isAwaitedUntilTheNextRenewalIsDue"),
+                    edit("RenewalSchedule", "first.part(RENEWALS_PER_TTL,", "first.part(6,")),
+            Mutant.of(
+                    "renewals have no reserve",
+                    "Releases cannot keep a renewal waiting.",
+                    failing("LockRouterTest#renewals_besideAFullWindow_haveABoundedReserve"),
+                    edit("LockRouter", "reserve.hasRoom(shard)", "false")),
+            Mutant.of(
+                    "a slow member is taken for dead",
+                    "A client stays with a member that has a quorum, and awaits its renewals.",
+                    failing("LoadSimulationTest#burst_whoseStarvedLeaderIsPaused_costsNoLease"),
+                    edit("Connection", "offers(RenewalTimeout.FEATURE)", "false")),
+            Mutant.of(
+                    "a stuck member is taken for slow",
+                    "A client leaves a stuck member before its leases end.",
+                    failing("LoadSimulationTest#client_ofAStuckMember_keepsItsLeases"),
+                    edit("HealthProbe", "wasSentWithin(TIMEOUT, nowNanos)", "true"),
+                    edit("Connection", "renewal.hasTimedOutAt(nowNanos)", "false")),
             BULK_CONFIRMS_ENDED,
             BULK_REPEATS_FIRST_REPLY,
             Mutant.of(

@@ -1,55 +1,61 @@
 package dev.carabiner.sim.service;
 
-import dev.carabiner.internal.lock.LockObserver;
-import dev.carabiner.internal.lock.LockPorts;
-import dev.carabiner.internal.lock.LockSettings;
-import dev.carabiner.internal.lock.Shards;
+import dev.carabiner.client.SimClient;
+import dev.carabiner.internal.consensus.host.SimHost;
+import dev.carabiner.internal.gateway.ws.SimGateway;
 import dev.carabiner.internal.lock.rules.LockLimits;
 import dev.carabiner.internal.lock.rules.TestLimits;
 import dev.carabiner.internal.lock.service.LockMember;
 import dev.carabiner.internal.lock.service.LockStats;
-import dev.carabiner.internal.ports.Distances;
-import dev.carabiner.sim.SimBus;
+import dev.carabiner.internal.member.GracefulShutdown;
+import dev.carabiner.internal.member.SimOperations;
 import dev.carabiner.sim.SimContext;
 import dev.carabiner.sim.SimMembers;
 import dev.carabiner.sim.SimMembers.SimMember;
-import dev.carabiner.sim.SimRegister;
 import dev.carabiner.sim.SimScheduler;
-import io.vertx.core.buffer.Buffer;
+import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
 
-/**
- * Three slow members. Batches, windows and the size of a large table are {@value #SCALE} times smaller
- * than in production, so that a few thousand requests are a crowd. Time-outs are the real ones.
- */
+/** A {@link TimedCluster} whose members pay with time for their work, and have gateways for clients. */
 final class LoadCluster {
-    private static final int SCALE = 16;
-    private static final int SHARDS = 4;
-    private static final LockLimits LIMITS = TestLimits.withWindow(
-            new LockLimits(
-                    100_000, 200_000, 65_536, LockLimits.DEFAULT.batch() / SCALE, LockLimits.DEFAULT.bulk() / SCALE),
-            LockLimits.DEFAULT.window() / SCALE);
-    private static final LockSettings SETTINGS =
-            new LockSettings(SHARDS, true, false, Duration.ofSeconds(1), LIMITS, 100_000, Long.MAX_VALUE);
-
     final SimMembers members;
     final SimScheduler scheduler;
     final LoadTraffic traffic;
-    private final SimBus bus;
-    private final List<SimRegister> registers = new ArrayList<>();
+    final Machines machines;
 
-    // Owned by the simulation, which has one thread.
-    private final List<Host> running = new ArrayList<>();
-    private Distances distances = Distances.NONE;
+    private final TimedCluster cluster;
+    private final Map<String, Host> hostsByAddress = new LinkedHashMap<>();
 
-    /** A member and its lock service. */
-    record Host(SimMember member, LockMember locks) {
+    /** Why a few thousand requests are a crowd. Time-outs are always the real ones. */
+    enum Machines {
+        /** One request stands for 16. It costs as much, and batches, windows and a large table are that much smaller. */
+        SCALED(16, 4, 1, 900),
+        /** The limits are those of production, and each loop gets a tenth of a core. */
+        STARVED(1, 32, 0.1, 36);
+
+        final int scale;
+        final int shards;
+        final double share;
+        /** The processor time of a command. The seed varies it by a quarter. */
+        final int commandMicros;
+
+        Machines(int scale, int shards, double share, int commandMicros) {
+            this.scale = scale;
+            this.shards = shards;
+            this.share = share;
+            this.commandMicros = commandMicros;
+        }
+    }
+
+    /** A member, its lock service and its gateway. */
+    record Host(SimMember member, LockMember locks, SimGateway gateway) {
         LockStats stats() {
             List<LockStats> stats = new ArrayList<>();
             member.context().enter(() -> stats.add(locks.stats()));
@@ -57,82 +63,117 @@ final class LoadCluster {
         }
     }
 
-    LoadCluster(long seed) {
-        this.members = new SimMembers(seed, Duration.ZERO);
-        this.scheduler = members.scheduler();
-        this.bus = SimBus.onConnections(members.network());
-        this.traffic =
-                new LoadTraffic(Duration.ofNanos(600_000L + scheduler.random().nextInt(600_000)));
-        bus.tap(traffic);
+    /** Forms a cluster with this round trip between its members. */
+    LoadCluster(long seed, Machines machines, Duration roundTrip) {
+        LockLimits real = LockLimits.DEFAULT;
+        LockLimits limits = TestLimits.withWindow(
+                new LockLimits(100_000, 200_000, 65_536, real.batch() / machines.scale, real.bulk() / machines.scale),
+                real.window() / machines.scale);
+        this.machines = machines;
+        this.cluster = new TimedCluster(seed, machines.shards, false, TimedCluster.HOSTS.size(), limits);
+        this.members = cluster.members;
+        this.scheduler = cluster.scheduler;
+        this.traffic = new LoadTraffic(
+                scheduler,
+                Duration.ofNanos(machines.commandMicros * scheduler.random().nextLong(750, 1_250)));
         members.drift(0.001);
-        members.registerBytes(() -> SCALE * registerBytes());
-        for (int shard = 0; shard < SHARDS; shard++) {
-            registers.add(new SimRegister(scheduler, members.network(), Shards.key(shard)));
-        }
-        for (int i = 0; i < 3; i++) {
-            serve(members.start("n" + i));
-        }
+        members.registerBytes(() -> machines.scale * cluster.registerBytes());
+        members.network().mesh().useHeartbeats();
+        members.network().mesh().killOnlyProcesses();
+        moveApart(roundTrip);
+        TimedCluster.HOSTS.forEach(cluster::start);
+        pass(Duration.ofSeconds(12));
+        cluster.running().forEach(this::equip);
+        cluster.bus.tap(traffic);
     }
 
-    /** Puts this round trip between each two members, and between an owner and its quorum. */
+    private void equip(TimedHost host) {
+        SimContext context = host.member.context();
+        SimHost consensus = cluster.group.node(host.member.id());
+        context.share(machines.share);
+        traffic.add(context, members.network().mesh());
+        consensus.mesh().tap(traffic::sentByConsensus);
+        SimContext loop = scheduler.context("gateway of " + host.name());
+        loop.share(machines.share);
+        loop.taskCost(Duration.ofNanos(traffic.nanosOfEntries(5)));
+        SimGateway gateway = new SimGateway(
+                loop,
+                SimOperations.of(host.member, consensus, host.service, loop),
+                args -> traffic.requested(context, args));
+        hostsByAddress.put("192.0.2." + hostsByAddress.size(), new Host(host.member, host.service, gateway));
+    }
+
     void moveApart(Duration roundTrip) {
-        Map<String, Duration> paths = new HashMap<>();
-        for (Host host : running) {
-            running.forEach(other -> members.network()
-                    .roundTrip(host.member().name(), other.member().name(), roundTrip));
-            paths.put(host.member().id(), roundTrip.multipliedBy(3));
-        }
-        registers.forEach(register -> register.roundTrip(roundTrip));
-        distances = new Distances(
-                paths, roundTrip, paths.keySet().stream().collect(Collectors.toMap(id -> id, id -> roundTrip)));
+        TimedCluster.HOSTS.forEach(host -> cluster.distance(host, roundTrip));
     }
 
-    private long registerBytes() {
-        return registers.stream()
-                .mapToLong(register -> Optional.ofNullable(register.value())
-                        .map(Buffer::length)
-                        .orElse(0))
-                .sum();
+    /** Starts a client that knows all members. */
+    SimClient connect(SimContext loop) {
+        Map<String, SimGateway> gateways = new LinkedHashMap<>();
+        hostsByAddress.forEach((address, host) -> gateways.put(address, host.gateway()));
+        return new SimClient(scheduler, loop, gateways);
     }
 
-    private void serve(SimMember member) {
-        SimContext context = member.context();
-        traffic.add(context);
-        LockPorts ports = new LockPorts(
-                member.id(),
-                context,
-                context,
-                bus.port(member.id()),
-                shard -> traffic.charging(context, registers.get(shard).port(member.id(), context)),
-                () -> distances,
-                LockObserver.NONE);
-        LockMember locks = new LockMember(ports, member.membership(), SETTINGS);
-        bus.listen(member.id(), locks::onMessage);
-        context.enter(locks::start);
-        running.add(new Host(member, locks));
+    Optional<Host> hostOf(SimClient client) {
+        return client.member().map(hostsByAddress::get);
     }
 
-    /** The living members. The first one leads. */
+    /** The living members. The first one leads, or was the last to. */
     List<Host> running() {
-        return List.copyOf(running);
+        return hostsByAddress.values().stream()
+                .filter(host -> !host.member().context().isKilled())
+                .sorted(Comparator.comparing(host -> !host.locks().equals(cluster.leader().service)))
+                .toList();
     }
 
     boolean isGathered() {
-        return running.get(0).locks().serving() == SHARDS;
+        return running().get(0).locks().serving() == machines.shards;
     }
 
     void pass(Duration span) {
-        scheduler.runFor(span);
-        registers.forEach(SimRegister::forgetWrites);
+        cluster.pass(span);
     }
 
-    void registersDown(boolean down) {
-        members.register().down(down);
-        registers.forEach(register -> register.down(down));
+    /** Cuts a member off from the others, but not from its clients. */
+    void cutOff(Host host, Duration span) {
+        for (Host other : running()) {
+            if (!other.equals(host)) {
+                members.network().cutOneWay(host.member().id(), other.member().id());
+                members.network().cutOneWay(other.member().id(), host.member().id());
+            }
+        }
+        scheduler.world().runAfter(span, members.network()::heal);
+    }
+
+    /** Stops a member's coordination context. Its gateway still answers pings. */
+    void block(Host host, Duration span) {
+        members.pause(host.member());
+        scheduler.world().runAfter(span, () -> members.resume(host.member()));
+    }
+
+    void pause(Host host, Duration span) {
+        block(host, span);
+        host.gateway().loop().pause();
+        scheduler.world().runAfter(span, host.gateway().loop()::resume);
     }
 
     void kill(Host host) {
-        running.remove(host);
         members.kill(host.member());
+        host.gateway().kill();
+    }
+
+    /** Shuts a member down, as after SIGTERM. */
+    void stop(Host host) {
+        SimContext context = host.member().context();
+        Supplier<Future<Void>> closeGateways = () -> {
+            host.locks().coordinator().reclaimer().reclaimAll();
+            return Future.future(closed -> host.gateway().close().onComplete(done -> context.run(closed::complete)));
+        };
+        SimulationShutdown steps = new SimulationShutdown(
+                members,
+                host.member(),
+                host.locks(),
+                new SimulationShutdown.Surroundings(Optional.empty(), closeGateways, () -> {}));
+        context.run(() -> GracefulShutdown.run(steps).onSuccess(closed -> kill(host)));
     }
 }

@@ -29,6 +29,7 @@ final class LoadReaders {
     private static final int LARGE_READS = 4;
 
     private final SimContext context;
+    private final LoadFault fault;
     private final LoadTraffic traffic;
     private final BiConsumer<String, String> violations;
     private final LockReads reads;
@@ -49,8 +50,9 @@ final class LoadReaders {
     private record Served(Client client, long atNanos) {}
 
     /** @param violations gets the name of each violated invariant, and what happened */
-    LoadReaders(LoadCluster cluster, LoadCluster.Host host, BiConsumer<String, String> violations) {
+    LoadReaders(LoadCluster cluster, LoadCluster.Host host, LoadFault fault, BiConsumer<String, String> violations) {
         this.context = host.member().context();
+        this.fault = fault;
         this.traffic = cluster.traffic;
         this.violations = violations;
         this.reads = new LockReads(
@@ -90,8 +92,9 @@ final class LoadReaders {
                 if (holders != client.holders()) {
                     violations.accept("WholeDocument", client + " saw " + holders + " holders");
                 }
-            } else if (LockFailures.retryAfter(failure).isEmpty()
-                    || (client.atOnce() == 1 && !hasMissedItsTurn(client, askedNanos))) {
+            } else if (fault.nanosSince(context.trueNanos(askedNanos)) == 0
+                    && (LockFailures.retryAfter(failure).isEmpty()
+                            || (client.atOnce() == 1 && !hasMissedItsTurn(client, askedNanos)))) {
                 violations.accept("ReadIsServed", client + ": " + failure);
             }
             context.runAfter(PAUSE, () -> read(client));

@@ -5,34 +5,46 @@ import static dev.carabiner.sim.service.LoadCallers.DILIGENT;
 import dev.carabiner.LockOptions;
 import dev.carabiner.internal.lock.rules.LockLimits;
 import dev.carabiner.internal.lock.service.LockStats;
+import dev.carabiner.internal.ports.RingView;
+import dev.carabiner.sim.SimContext;
 import dev.carabiner.sim.SimScheduler;
+import dev.carabiner.sim.service.LoadCluster.Machines;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 
 /**
  * Simulates one crowd on slow members, beside a bystander that holds a few leases and keeps taking
- * free locks. The seed picks the load, its size, the speed of the members, and where the callers are.
- * In a third of the seeds, the members are 120 ms apart.
+ * free locks. The seed picks the {@link Scenario}, the size of the load, and the time of the fault.
  */
 final class LoadSimulation {
-    private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(50);
+    private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(60);
     private static final Duration BYSTANDER_INTERVAL = Duration.ofMillis(250);
     private static final Duration PHASE_TIMEOUT = Duration.ofSeconds(90);
-    private static final Duration HANDOVER_TIMEOUT = Duration.ofSeconds(3);
+
     private static final Duration FAR = Duration.ofMillis(120);
     private static final Duration BYSTANDER_TIMEOUT = Duration.ofSeconds(3);
+
+    /** With many more requests open after a fault, a member would take the bystander for a crowd. */
+    private static final int BYSTANDER_LIMIT = 16;
 
     /** Half the time after which a coordinator repeats a command that got no reply. */
     private static final Duration IDLE_RELEASE_TIMEOUT = Duration.ofMillis(500);
 
     /** What the windows of all members may add up to, however large the crowd is. */
-    private static final long WINDOW_BYTES_LIMIT = 128 << 10;
+    private static final long WINDOW_BYTES_LIMIT = 2 << 20;
 
-    /** What one copy of a large wait counts for. Waits that an owner has queued are reclaimed outside the windows. */
-    private static final long WAIT_BYTES_LIMIT = 1 << 10;
+    /** The copies of a large wait, which is reclaimed outside the windows: from the old owner, and twice from a new one. */
+    private static final long WAIT_BYTES_LIMIT = 2 << 10;
+
+    /** How many releases a scaled window carries over a distance before the last would give up. */
+    private static final int FAR_RELEASE_LIMIT = 800;
 
     private static final double COMMANDS_A_REQUEST_LIMIT = 2;
 
@@ -40,18 +52,43 @@ final class LoadSimulation {
     enum Load {
         BURST,
         READERS,
-        DRAIN,
-        KILL,
+        HOLDING,
         OUTAGE,
         POLLING
     }
 
+    /**
+     * What a run is about.
+     *
+     * @param far whether the members are 120 ms apart
+     * @param embedded whether the callers run inside members, and not in clients
+     */
+    record Scenario(Load load, LoadFault.Kind fault, Machines machines, boolean far, boolean embedded) {
+        /** The loads take turns, and so do the faults. An outage is fault enough. */
+        static Scenario of(long seed) {
+            SplittableRandom random = new SplittableRandom(seed);
+            Load load = Load.values()[Math.floorMod(seed, Load.values().length)];
+            LoadFault.Kind[] faults = LoadFault.Kind.values();
+            LoadFault.Kind fault =
+                    load == Load.OUTAGE ? LoadFault.Kind.NONE : faults[Math.floorMod(seed, faults.length)];
+            boolean embedded = load == Load.OUTAGE || (!fault.strandsClient() && random.nextBoolean());
+            // The windows of a client cannot be scaled.
+            Machines machines = embedded && random.nextInt(4) > 0 ? Machines.SCALED : Machines.STARVED;
+            return new Scenario(load, fault, machines, random.nextInt(3) == 0, embedded);
+        }
+    }
+
     /** The worst that a run has seen, and how often its shards were spread or gathered. */
     record Summary(
-            Load load, long queuedBytes, double commandsARequest, Duration bystanderWait, int placementChanges) {}
+            Scenario scenario,
+            long queuedBytes,
+            double commandsARequest,
+            Duration bystanderWait,
+            int moves,
+            int placementChanges) {}
 
-    private final Load load;
-    private final boolean far;
+    private final Scenario scenario;
+    private final LoadFault fault;
     private final LoadCluster cluster;
     private final SimScheduler scheduler;
     private final LoadCallers crowd;
@@ -59,25 +96,67 @@ final class LoadSimulation {
 
     // Owned by the simulation, which has one thread.
     private final Map<String, String> violations = new LinkedHashMap<>();
+    private final Set<LoadCluster.Host> hostsWithCallers = new HashSet<>();
     private boolean bystanderWorks;
     private long mostQueuedBytes;
     private int mostQueuedWaits;
     private int otherRequests;
 
-    LoadSimulation(long seed) {
-        this.load = Load.values()[Math.floorMod(seed, Load.values().length)];
-        this.cluster = new LoadCluster(seed);
-        this.far = seed / Load.values().length % 3 == 2;
-        cluster.moveApart(far ? FAR : Duration.ZERO);
+    LoadSimulation(long seed, Scenario scenario) {
+        this.scenario = scenario;
+        this.cluster = new LoadCluster(seed, scenario.machines(), scenario.far() ? FAR : Duration.ZERO);
         this.scheduler = cluster.scheduler;
-        this.crowd = callers(between(1, 4));
-        this.bystander = callers(1);
+        this.fault = new LoadFault(cluster);
+        // Each holder renews each shard by itself. Thirty would need more than a cold, starved owner has.
+        int connections = scenario.machines() == Machines.STARVED && scenario.load() != Load.HOLDING
+                ? between(10, 30)
+                : between(1, 4);
+        this.crowd = scenario.embedded() ? embedded(survivor(), connections) : clients("crowd", connections);
+        this.bystander = scenario.embedded() ? embedded(survivor(), 1) : clients("bystander", 1);
     }
 
-    private LoadCallers callers(int connections) {
-        int firstSurvivor = load == Load.DRAIN || load == Load.KILL ? 1 : 0;
-        return new LoadCallers(
-                scheduler, cluster.running().get(between(firstSurvivor, 2)), connections, this::violated);
+    private LoadCallers embedded(LoadCluster.Host host, int connections) {
+        LoadCallers callers = new LoadCallers(scheduler, host.member().context(), fault, this::violated);
+        for (int i = 0; i < connections; i++) {
+            callers.embedIn(host);
+        }
+        return callers;
+    }
+
+    private LoadCallers clients(String name, int count) {
+        SimContext loop = scheduler.context(name, 0.001);
+        LoadCallers callers = new LoadCallers(scheduler, loop, fault, this::violated);
+        for (int i = 0; i < count; i++) {
+            callers.add(cluster.connect(loop));
+        }
+        return callers;
+    }
+
+    /** Picks a member for callers that cannot leave it. */
+    private LoadCluster.Host survivor() {
+        List<LoadCluster.Host> hosts = new ArrayList<>(cluster.running());
+        if (scenario.fault() != LoadFault.Kind.NONE) {
+            hosts.remove(victim());
+        }
+        LoadCluster.Host host = hosts.get(between(0, hosts.size() - 1));
+        hostsWithCallers.add(host);
+        return host;
+    }
+
+    private LoadCluster.Host victim() {
+        LoadCluster.Host leader = cluster.running().get(0);
+        return scenario.fault().strandsClient()
+                ? cluster.hostOf(bystander.clients().get(0)).orElse(leader)
+                : leader;
+    }
+
+    /** Lets the fault strike soon. If the lead has moved to a member with callers inside, that one is only paused. */
+    private void strikeWithin(int millis) {
+        pass(Duration.ofMillis(between(0, millis)));
+        if (scenario.fault() != LoadFault.Kind.NONE) {
+            otherRequests += crowd.open(); // Each may have to be withdrawn, and sent again.
+            fault.strike(hostsWithCallers.contains(victim()) ? LoadFault.Kind.PAUSE : scenario.fault(), victim());
+        }
     }
 
     /**
@@ -86,20 +165,30 @@ final class LoadSimulation {
      * @throws LockSimulation.Violation if an invariant was violated
      */
     Summary run() {
-        pass(Duration.ofSeconds(8));
-        switch (load) {
+        pass(Duration.ofSeconds(1));
+        switch (scenario.load()) {
             case BURST -> burst();
             case READERS -> readers();
-            case DRAIN, KILL -> holdWhileTheOwnerEnds();
+            case HOLDING -> holding();
             case OUTAGE -> outage();
             case POLLING -> polling();
         }
-        crowd.releaseAll();
-        await("the end of the crowd", crowd::isServed);
+        do {
+            crowd.releaseAtMost(
+                    scenario.far() && scenario.machines() == Machines.SCALED ? FAR_RELEASE_LIMIT : crowd.held());
+            await("the end of the crowd", crowd::isServed);
+        } while (crowd.held() > 0);
         await("the gathering of the shards", cluster::isGathered);
         bystanderWorks = false;
         bystander.releaseAll();
-        await("rest", () -> bystander.isServed() && cluster.running().stream().allMatch(LoadSimulation::isAtRest));
+        await(
+                "rest",
+                () -> bystander.isServed()
+                        && cluster.traffic.flyingBytes() == 0
+                        && cluster.running().stream().allMatch(LoadSimulation::isAtRest));
+        if (scenario.fault().strandsClient()) {
+            pass(Duration.ofSeconds(3)); // The member that is back withdraws the acquires of its former clients.
+        }
         long commands = cluster.traffic.commands();
         pass(Duration.ofSeconds(5));
         check("Rest", cluster.traffic.commands() - commands, 0L);
@@ -110,7 +199,7 @@ final class LoadSimulation {
 
     /** Fills one message with releases for all shards, while the members have nothing else to do. */
     private void releaseManyAtOnce() {
-        LoadCallers holder = new LoadCallers(scheduler, cluster.running().get(between(0, 1)), 1, this::violated);
+        LoadCallers holder = embedded(cluster.running().get(between(0, 1)), 1);
         for (int i = between(40, 80); i > 0; i--) {
             holder.hold("idle/" + i, DILIGENT);
         }
@@ -126,6 +215,8 @@ final class LoadSimulation {
         for (int i = between(3_000, 4_000); i > 0; i--) {
             crowd.cycle(i % 50 == 0 ? "contended" : "order/" + i, DILIGENT);
         }
+        strikeWithin(3_000);
+        pass(LoadFault.ABSENCE);
     }
 
     private void readers() {
@@ -137,29 +228,23 @@ final class LoadSimulation {
         }
         pass(Duration.ofMillis(between(1_000, 9_000)));
         crowd.releaseAll();
+        strikeWithin(5_000);
         await("the readers", crowd::isServed);
-        pass(DILIGENT.ttl());
+        pass(LoadFault.ABSENCE);
     }
 
-    private void holdWhileTheOwnerEnds() {
+    private void holding() {
         startBystander();
         // The slowest member can release so many within their time to live, after which a release gives up.
         for (int i = between(1_800, 2_400); i > 0; i--) {
             crowd.hold("order/" + i, DILIGENT);
         }
         await("the leases", crowd::isServed);
-        await("the spreading of the shards", () -> !cluster.isGathered());
-        pass(Duration.ofMillis(between(0, 5_000)));
-        LoadCluster.Host owner = cluster.running().get(0);
-        if (load == Load.DRAIN) {
-            owner.member()
-                    .context()
-                    .run(() -> owner.member().membership().leave().onSuccess(left -> owner.locks()
-                            .broadcastRingVersion()));
-            passUntil(HANDOVER_TIMEOUT, owner.locks()::isIdle);
+        if (scenario.machines() == Machines.SCALED) {
+            await("the spreading of the shards", () -> !cluster.isGathered());
         }
-        cluster.kill(owner);
-        pass(DILIGENT.ttl().plusSeconds(2));
+        strikeWithin(5_000);
+        pass(LoadFault.ABSENCE);
     }
 
     /** Some waits are queued before the outage, and most begin in it. No lease of ten seconds could outlast it. */
@@ -171,13 +256,22 @@ final class LoadSimulation {
         for (int i = between(50, 200); i > 0; i--) {
             crowd.cycle(prefix, large);
         }
+        crowd.forfeitPlaces(); // The outage keeps their member from reclaiming them, so the owner drops them.
         pass(Duration.ofSeconds(2));
-        cluster.registersDown(true);
+        cluster.running().forEach(host -> host.member().membership().onChange(this::forfeitPlacesIfRemoved));
+        Duration outage = Duration.ofMillis(between(20_000, 60_000));
+        cluster.running().forEach(host -> cluster.cutOff(host, outage));
         for (int i = between(1_000, 1_500); i > 0; i--) {
             crowd.cycle(i % 50 == 0 ? prefix : prefix + i, large);
         }
-        pass(Duration.ofMillis(between(20_000, 60_000)));
-        cluster.registersDown(false);
+        pass(outage);
+    }
+
+    /** The first two members to meet after an outage take the third for dead, and drop its waits or its shards. */
+    private void forfeitPlacesIfRemoved(RingView view) {
+        if (view.members().size() < cluster.running().size()) {
+            crowd.forfeitPlaces();
+        }
     }
 
     /** A crowd reads a large lock. Beside it, one client reads it too, and one a small lock. */
@@ -188,21 +282,22 @@ final class LoadSimulation {
             crowd.hold("catalog", DILIGENT.shared());
         }
         await("the holders", crowd::isServed);
-        LoadReaders readers = new LoadReaders(cluster, cluster.running().get(between(0, 2)), this::violated);
+        LoadReaders readers = new LoadReaders(cluster, survivor(), fault, this::violated);
         int connections = between(1, 10);
         for (int i = 0; i < connections; i++) {
             readers.start(new LoadReaders.Client("crowd " + i, "catalog", holders, 500 / connections));
         }
         readers.start(new LoadReaders.Client("modest", "catalog", holders, 1));
         readers.start(new LoadReaders.Client("crowd 0", "kept/0", 1, 1));
-        pass(DILIGENT.ttl().plusSeconds(2));
+        strikeWithin(3_000);
+        pass(LoadFault.ABSENCE);
         readers.stop();
         await("the reads", readers::isServed);
         otherRequests += readers.requests();
     }
 
     private void startBystander() {
-        for (int i = 0; i < 8; i++) {
+        for (int i = 0; i < (scenario.machines() == Machines.STARVED ? 32 : 8); i++) {
             bystander.hold("kept/" + i, DILIGENT);
         }
         bystanderWorks = true;
@@ -212,7 +307,9 @@ final class LoadSimulation {
 
     private void takeAFreeLock() {
         if (bystanderWorks) {
-            bystander.cycle("free/" + bystander.requests(), DILIGENT);
+            if (bystander.open() < BYSTANDER_LIMIT) {
+                bystander.cycle("free/" + bystander.requests(), DILIGENT);
+            }
             scheduler.world().runAfter(BYSTANDER_INTERVAL, this::takeAFreeLock);
         }
     }
@@ -253,23 +350,25 @@ final class LoadSimulation {
         check(
                 "QueuedBytes",
                 mostQueuedBytes,
-                (far ? LockLimits.WINDOW_GROWTH_LIMIT : 1) * WINDOW_BYTES_LIMIT + mostQueuedWaits * WAIT_BYTES_LIMIT);
+                (scenario.far() ? LockLimits.WINDOW_GROWTH_LIMIT : 1) * WINDOW_BYTES_LIMIT / scenario.machines().scale
+                        + mostQueuedWaits * WAIT_BYTES_LIMIT);
         check("CommandsARequest", commands, COMMANDS_A_REQUEST_LIMIT);
         // A change of owner adds its round trips.
-        Duration timeout = BYSTANDER_TIMEOUT.plus(FAR.multipliedBy(far ? 15 : 0));
+        Duration timeout = BYSTANDER_TIMEOUT.plus(FAR.multipliedBy(scenario.far() ? 15 : 0));
         check("BystanderWait", bystander.longestWait(), timeout);
-        // A member sends its releases in order, so one can wait behind all of the crowd's.
-        check(
-                "BystanderRelease",
-                bystander.longestRelease(),
-                bystander.sharesMemberWith(crowd) ? DILIGENT.ttl() : timeout);
+        check("BystanderRelease", bystander.longestRelease(), timeout);
         crowd.checkOrder();
         if (!violations.isEmpty()) {
             throw new LockSimulation.Violation(
-                    List.copyOf(violations.keySet()), load + ", " + violations.values(), null);
+                    List.copyOf(violations.keySet()), scenario + ", " + violations.values(), null);
         }
         return new Summary(
-                load, mostQueuedBytes, commands, bystander.longestWait(), cluster.members.placementChanges());
+                scenario,
+                mostQueuedBytes,
+                commands,
+                bystander.longestWait(),
+                crowd.moves() + bystander.moves(),
+                cluster.members.placementChanges());
     }
 
     private <T extends Comparable<T>> void check(String invariant, T found, T most) {
@@ -279,6 +378,7 @@ final class LoadSimulation {
     }
 
     private void violated(String invariant, String what) {
+        scheduler.detail(() -> "violated: " + invariant + ", " + what);
         violations.putIfAbsent(invariant, what + " at " + scheduler.elapsed());
     }
 

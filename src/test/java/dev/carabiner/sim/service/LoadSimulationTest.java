@@ -1,6 +1,9 @@
 package dev.carabiner.sim.service;
 
 import dev.carabiner.sim.SeedRange;
+import dev.carabiner.sim.service.LoadCluster.Machines;
+import dev.carabiner.sim.service.LoadSimulation.Load;
+import dev.carabiner.sim.service.LoadSimulation.Scenario;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -9,22 +12,27 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @ExtendWith(Hushed.class)
 class LoadSimulationTest {
-    private static final SeedRange SEEDS =
-            SeedRange.of(LoadSimulation.Load.values().length, LoadSimulation.Load.values().length);
+    private static final SeedRange SEEDS = SeedRange.of(Load.values().length, Load.values().length);
 
     @Test
     void anyCrowd_staysInBoundsAndCostsNoLease() {
-        SEEDS.assertClean(LoadSimulationTest::check);
+        SEEDS.assertClean(seed -> check(seed, Scenario.of(seed)));
     }
 
     @Test
-    void modestReader_behindARoundOfOverThreeSeconds_mayBeRefused() {
-        check(11);
+    void burst_whoseStarvedLeaderIsPaused_costsNoLease() {
+        check(1, new Scenario(Load.BURST, LoadFault.Kind.PAUSE, Machines.STARVED, false, false));
     }
 
-    private static void check(long seed) {
+    @Test
+    void client_ofAStuckMember_keepsItsLeases() {
+        check(1, new Scenario(Load.READERS, LoadFault.Kind.STUCK, Machines.STARVED, false, false));
+    }
+
+    private static void check(long seed, Scenario scenario) {
         try (SimulationRun run = new SimulationRun()) {
-            System.out.println("load simulation: seed " + seed + ", " + run.watch(new LoadSimulation(seed)::run));
+            System.out.println(
+                    "load simulation: seed " + seed + ", " + run.watch(new LoadSimulation(seed, scenario)::run));
         }
     }
 }

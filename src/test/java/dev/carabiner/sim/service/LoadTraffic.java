@@ -4,66 +4,85 @@ import dev.carabiner.internal.lock.messages.MemberMessage;
 import dev.carabiner.internal.lock.messages.MemberMessageCodec;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockReply;
-import dev.carabiner.internal.ports.Register;
 import dev.carabiner.sim.SimBus;
 import dev.carabiner.sim.SimContext;
-import io.vertx.core.Future;
+import dev.carabiner.sim.SimMesh;
+import dev.carabiner.sim.SimScheduler;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.atomic.LongAdder;
 
 /** Makes members pay with time for the messages and writes that they handle, and counts the messages. */
 final class LoadTraffic implements SimBus.Tap {
-    private final long commandNanos;
+    /** What a message of the consensus costs each end, beside its bytes. */
+    private static final long RAFT_NANOS = 100_000;
+
+    private final SimScheduler scheduler;
 
     // Owned by the simulation, which has one thread.
     private final Map<String, SimContext> contexts = new HashMap<>();
-    private final Map<Path, Long> flyingBytes = new HashMap<>();
+    private final Map<Path, LongAdder> flyingBytes = new HashMap<>();
+    private long commandNanos;
     private long commands;
 
     private record Path(SimContext from, SimContext to) {}
 
     /** @param commandCost what one command or reply costs its receiver. The other costs are parts of it */
-    LoadTraffic(Duration commandCost) {
+    LoadTraffic(SimScheduler scheduler, Duration commandCost) {
+        this.scheduler = scheduler;
         this.commandNanos = commandCost.toNanos();
     }
 
-    void add(SimContext member) {
+    void add(SimContext member, SimMesh mesh) {
+        mesh.onClosed(
+                member.name(),
+                peer -> flyingBytes.remove(new Path(member, Objects.requireNonNull(contexts.get(peer)))));
         contexts.put(member.name(), member);
         member.taskCost(Duration.ofNanos(commandNanos / 50));
     }
 
-    /** How many commands were sent, without renewals and reclaims, whose number grows with time. */
+    /** Makes all work on locks this much dearer for a while. */
+    void slowDown(double factor, Duration span) {
+        long usualNanos = commandNanos;
+        commandNanos = (long) (factor * usualNanos);
+        scheduler.world().runAfter(span, () -> commandNanos = usualNanos);
+    }
+
+    /** How many commands have arrived, without renewals and reclaims, whose number grows with time. */
     long commands() {
         return commands;
     }
 
-    /** The size of the messages between living members that were sent and not yet handled. */
+    /** The size of the messages between living members that were sent and are neither handled nor lost. */
     long flyingBytes() {
         flyingBytes
                 .keySet()
                 .removeIf(path -> path.from().isKilled() || path.to().isKilled());
-        return flyingBytes.values().stream().mapToLong(Long::longValue).sum();
+        return flyingBytes.values().stream().mapToLong(LongAdder::sum).sum();
     }
 
     @Override
     public Runnable sent(String from, String to, Buffer bytes) {
         Path path = new Path(Objects.requireNonNull(contexts.get(from)), Objects.requireNonNull(contexts.get(to)));
         MemberMessage message = MemberMessageCodec.decode(bytes);
-        if (message instanceof MemberMessage.Commands ask) {
-            commands += ask.items().stream()
-                    .filter(item -> !isPeriodic(item.command()))
-                    .count();
-        }
+        scheduler.detail(() -> from + " -> " + to + " " + message);
         long length = bytes.length();
         long nanos = nanosOfBytes(length) + nanosOf(message);
         path.from().work(nanos / 4);
-        flyingBytes.merge(path, length, Long::sum);
+        LongAdder flying = flyingBytes.computeIfAbsent(path, first -> new LongAdder());
+        flying.add(length);
         return () -> {
-            flyingBytes.merge(path, -length, Long::sum);
+            flying.add(-length);
+            if (message instanceof MemberMessage.Commands ask) {
+                commands += ask.items().stream()
+                        .filter(item -> !isPeriodic(item.command()))
+                        .count();
+            }
             path.to().work(nanos);
         };
     }
@@ -110,30 +129,17 @@ final class LoadTraffic implements SimBus.Tap {
                 : 0;
     }
 
-    /** Returns a register whose user pays for the bytes that it writes. */
-    Register charging(SimContext user, Register register) {
-        return new Register() {
-            @Override
-            public Future<@Nullable Buffer> read() {
-                return register.read();
-            }
+    /** Charges for a message of the consensus, which carries the writes. */
+    Runnable sentByConsensus(String from, String to, Buffer bytes) {
+        long nanos = RAFT_NANOS + nanosOfBytes(bytes.length());
+        Objects.requireNonNull(contexts.get(from)).work(nanos);
+        return () -> Objects.requireNonNull(contexts.get(to)).work(nanos);
+    }
 
-            @Override
-            public Future<Boolean> compareAndSet(@Nullable Buffer expected, Buffer next) {
-                user.work(commandNanos + nanosOfBytes(next.length()));
-                return register.compareAndSet(expected, next);
-            }
-
-            @Override
-            public Future<Boolean> extend(Buffer expected, Buffer next) {
-                user.work(commandNanos + nanosOfBytes((long) next.length() - expected.length()));
-                return register.extend(expected, next);
-            }
-
-            @Override
-            public Future<Boolean> compareAndSetAsLeader(@Nullable Buffer expected, Buffer next) {
-                return register.compareAndSetAsLeader(expected, next);
-            }
-        };
+    /** Charges for a request that a gateway hands to the member. */
+    void requested(SimContext member, JsonObject args) {
+        long nanos = commandNanos / 2
+                + nanosOfEntries(args.getJsonArray("leases", JsonArray.of()).size());
+        member.run(() -> member.work(nanos));
     }
 }

@@ -24,6 +24,7 @@ import dev.carabiner.sim.SimRegister;
 import dev.carabiner.sim.SimScheduler;
 import dev.carabiner.sim.locks.LockHistory;
 import dev.carabiner.sim.service.SimulationProfile.Fault;
+import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -225,7 +226,17 @@ final class SimulationCluster {
     void drain(SimulationNode node, Runnable ended) {
         scheduler().note("drain " + node.id());
         running.remove(node);
-        SimulationShutdown steps = new SimulationShutdown(this, node);
+        SimulationShutdown steps = new SimulationShutdown(
+                members,
+                node.member(),
+                node.locks(),
+                new SimulationShutdown.Surroundings(
+                        applications().in(node),
+                        () -> {
+                            node.retire();
+                            return Future.succeededFuture();
+                        },
+                        () -> history.gone(node.id())));
         node.context().run(() -> GracefulShutdown.run(steps).onSuccess(closed -> {
             members.kill(node.member());
             ended.run();

@@ -1,7 +1,10 @@
 package dev.carabiner.sim.service;
 
 import dev.carabiner.MemberState;
+import dev.carabiner.internal.lock.service.LockMember;
 import dev.carabiner.internal.member.GracefulShutdown;
+import dev.carabiner.sim.SimMembers;
+import dev.carabiner.sim.SimMembers.SimMember;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
@@ -14,17 +17,27 @@ final class SimulationShutdown implements GracefulShutdown.Steps {
     private static final Duration HANDOVER_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration WITHDRAWAL_TIMEOUT = Duration.ofMillis(500);
 
-    private final SimulationCluster cluster;
-    private final SimulationNode node;
-    private final Optional<SimulationApplication> application;
+    private final SimMembers members;
+    private final SimMember member;
+    private final LockMember locks;
+    private final Surroundings surroundings;
 
-    SimulationShutdown(SimulationCluster cluster, SimulationNode node) {
-        this.cluster = cluster;
-        this.node = node;
-        this.application = cluster.applications().in(node);
+    /**
+     * What ends with a member.
+     *
+     * @param closeGateways sends its clients elsewhere; completes on the member's context
+     * @param onGone runs when it has left the register
+     */
+    record Surroundings(
+            Optional<SimulationApplication> application, Supplier<Future<Void>> closeGateways, Runnable onGone) {}
+
+    SimulationShutdown(SimMembers members, SimMember member, LockMember locks, Surroundings surroundings) {
+        this.members = members;
+        this.member = member;
+        this.locks = locks;
+        this.surroundings = surroundings;
     }
 
-    /** The simulated mesh carries no notices. */
     @Override
     public void announce() {}
 
@@ -43,8 +56,8 @@ final class SimulationShutdown implements GracefulShutdown.Steps {
     public Future<Void> handOver() {
         return checked(() -> {
             Promise<Void> done = Promise.promise();
-            cluster.members().prepareToLeave(node.member());
-            node.member().membership().leave().onComplete(left -> whenIdle(HANDOVER_TIMEOUT, done::complete));
+            members.prepareToLeave(member);
+            member.membership().leave().onComplete(left -> whenIdle(HANDOVER_TIMEOUT, done::complete));
             return done.future();
         });
     }
@@ -53,8 +66,7 @@ final class SimulationShutdown implements GracefulShutdown.Steps {
     public Future<Void> closeGateways() {
         return checked(() -> {
             Promise<Void> done = Promise.promise();
-            node.retire();
-            whenEmpty(WITHDRAWAL_TIMEOUT, done::complete);
+            surroundings.closeGateways().get().onSuccess(closed -> whenEmpty(WITHDRAWAL_TIMEOUT, done::complete));
             return done.future();
         });
     }
@@ -73,59 +85,58 @@ final class SimulationShutdown implements GracefulShutdown.Steps {
     public Future<Void> closeVertx() {
         Promise<Void> left = Promise.promise();
         inApplication(SimulationApplication::closeVertx)
-                .onSuccess(closed -> node.context().run(() -> {
-                    node.locks().coordinator().giveUpAll();
-                    node.locks().checkpoint();
+                .onSuccess(closed -> member.context().run(() -> {
+                    locks.coordinator().giveUpAll();
+                    locks.checkpoint();
                     whenEmpty(WITHDRAWAL_TIMEOUT, () -> leaveRegister().onComplete(left));
                 }));
         return left.future();
     }
 
     private Future<Void> leaveRegister() {
-        node.locks().close();
-        return node.member().membership().remove().transform(out -> {
-            node.member().membership().close();
-            cluster.history().gone(node.id());
-            return cluster.members().release(node.member());
+        locks.close();
+        return member.membership().remove().transform(out -> {
+            member.membership().close();
+            surroundings.onGone().run();
+            return members.release(member);
         });
     }
 
     private Future<Void> inApplication(Function<SimulationApplication, Future<Void>> step) {
-        return checked(() -> application.map(step).orElseGet(Future::succeededFuture));
+        return checked(() -> surroundings.application().map(step).orElseGet(Future::succeededFuture));
     }
 
     /** A shutdown goes on after a step that fails or throws. Here that is a bug, so it fails the run. */
     private Future<Void> checked(Supplier<Future<Void>> step) {
-        return Future.<Void>succeededFuture().compose(now -> step.get()).onFailure(cause -> node.context()
+        return Future.<Void>succeededFuture().compose(now -> step.get()).onFailure(cause -> member.context()
                 .run(() -> {
-                    throw new AssertionError("the shutdown of " + node + " failed", cause);
+                    throw new AssertionError("the shutdown of " + member.id() + " failed", cause);
                 }));
     }
 
     /** Waits until other members have taken over its shards, if any is active, as a leaving member does. */
     private void whenIdle(Duration limit, Runnable next) {
-        boolean isLast = node.member().view().members().stream()
+        boolean isLast = member.view().members().stream()
                 .noneMatch(other ->
-                        other.state() == MemberState.ACTIVE && !other.id().equals(node.id()));
-        if (limit.isNegative() || isLast || node.locks().isIdle()) {
+                        other.state() == MemberState.ACTIVE && !other.id().equals(member.id()));
+        if (limit.isNegative() || isLast || locks.isIdle()) {
             next.run();
         } else {
             Duration pause = Duration.ofMillis(20);
             if (limit.toMillis() % 200 == 0) {
-                node.locks().broadcastRingVersion();
+                locks.broadcastRingVersion();
             }
-            var unused = node.context().after(pause, () -> whenIdle(limit.minus(pause), next));
+            var unused = member.context().after(pause, () -> whenIdle(limit.minus(pause), next));
         }
     }
 
     /** Waits until its coordinator has undone what it gave up, as a leaving member does next. */
     private void whenEmpty(Duration limit, Runnable next) {
-        if (limit.isNegative()
-                || (node.locks().coordinator().waiting() == 0 && node.locks().isAtRest())) {
+        if (limit.isNegative() || (locks.coordinator().waiting() == 0 && locks.isAtRest())) {
             next.run();
         } else {
             Duration pause = Duration.ofMillis(10);
-            var unused = node.context().after(pause, () -> whenEmpty(limit.minus(pause), next));
+            var unused = member.context().after(pause, () -> whenEmpty(limit.minus(pause), next));
         }
     }
 }

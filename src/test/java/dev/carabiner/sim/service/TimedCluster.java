@@ -23,6 +23,7 @@ import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -35,10 +36,11 @@ final class TimedCluster {
     final SimMembers members;
     final SimScheduler scheduler;
     final SimGroup group;
+    final SimBus bus;
     final SimDirectories directories;
 
     private final LockSettings settings;
-    private final SimBus bus;
+
     private final List<SimRegister> registers;
 
     // Owned by the simulation, which has one thread.
@@ -52,10 +54,13 @@ final class TimedCluster {
 
     /** Lists so many hosts in {@code cluster.join}. */
     TimedCluster(long seed, int shards, boolean durable, int listed) {
+        this(seed, shards, durable, listed, LockLimits.DEFAULT);
+    }
+
+    TimedCluster(long seed, int shards, boolean durable, int listed, LockLimits limits) {
         this.members = new SimMembers(seed, Duration.ZERO);
         this.scheduler = members.scheduler();
-        this.settings = new LockSettings(
-                shards, true, durable, Duration.ofSeconds(1), LockLimits.DEFAULT, 100_000, Long.MAX_VALUE);
+        this.settings = new LockSettings(shards, true, durable, Duration.ofSeconds(1), limits, 100_000, Long.MAX_VALUE);
         this.bus = SimBus.onConnections(members.network());
         bus.tap((from, to, message) -> {
             scheduler.detail(() -> from + " -> " + to + " " + MemberMessageCodec.decode(message));
@@ -123,6 +128,14 @@ final class TimedCluster {
         writer.context().run(() -> {
             var unused = ballast.port(writer.id(), writer.context()).compareAndSet(null, value);
         });
+    }
+
+    long registerBytes() {
+        return registers.stream()
+                .map(SimRegister::value)
+                .filter(Objects::nonNull)
+                .mapToLong(Buffer::length)
+                .sum();
     }
 
     List<TimedHost> running() {

@@ -9,6 +9,7 @@ import dev.carabiner.internal.mesh.SimAddresses;
 import dev.carabiner.internal.mesh.SimMeshAccess;
 import dev.carabiner.internal.ports.Distances;
 import dev.carabiner.internal.ports.LiveMembers;
+import dev.carabiner.internal.ports.RaftStatus;
 import dev.carabiner.internal.ports.Register;
 import dev.carabiner.sim.SimContext;
 import io.vertx.core.Future;
@@ -144,6 +145,10 @@ public final class SimHost {
     /** Returns the members as of the last tick. */
     public LiveMembers view() {
         return host().view();
+    }
+
+    public RaftStatus raftStatus() {
+        return host().view().report();
     }
 
     public Distances distances() {
