@@ -177,12 +177,7 @@ public final class Call {
             route.outbox.close(openAttempts.remove(0));
         }
         openAttempts.add(attempt.number());
-        route.outbox.awaitReply(attempt.number(), reply -> {
-            onReply(attempt.number(), now, reply);
-            if (reply instanceof LockReply.Moved) {
-                route.notServedBy(owner);
-            }
-        });
+        route.outbox.awaitReply(attempt.number(), reply -> onReply(owner, attempt.number(), now, reply));
         lastAttempt = attempt.number();
         lastSentNanos = now;
         sends++;
@@ -191,13 +186,16 @@ public final class Call {
         route.outbox.send(owner, new Commands.ShardCommand(target().shard(), command, request));
     }
 
-    private void onReply(Long attempt, long sentNanos, LockReply reply) {
+    private void onReply(String from, Long attempt, long sentNanos, LockReply reply) {
         openAttempts.remove(attempt);
         if (reply instanceof LockReply.Moved moved) {
             // A newer ring redirects the call at once. Until it arrives, or while the new owner
             // still has an older ring, the call can only retry.
             route.ring.hint(moved.ringVersion());
-            retryAfter(RETRY_DELAY.multipliedBy(++moves > QUICK_MOVE_LIMIT ? QUICK_MOVE_LIMIT : 1));
+            if (lastOwner.equals(Optional.of(from))) { // Otherwise the new owner has the command already.
+                retryAfter(RETRY_DELAY.multipliedBy(++moves > QUICK_MOVE_LIMIT ? QUICK_MOVE_LIMIT : 1));
+                route.notServedBy(from);
+            }
         } else {
             probe.onReply(attempt);
             route.silentSinceNanos = OptionalLong.empty();

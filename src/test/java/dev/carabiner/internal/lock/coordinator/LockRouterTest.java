@@ -446,4 +446,16 @@ final class LockRouterTest {
                 .extracting(command -> ((LockCommand.Get) command).lock().value())
                 .containsExactly("first", "second", "first", "second");
     }
+
+    @Test
+    void moved_fromAFormerOwner_repeatsNothingAtTheNewOne() {
+        owner(1, "m1");
+        var unused = call(5_000);
+        owner(2, "m2");
+
+        answer(number(0), new LockReply.Moved(2));
+        time.passMillis(500);
+
+        assertThat(receivers).containsExactly("m1", "m2");
+    }
 }
