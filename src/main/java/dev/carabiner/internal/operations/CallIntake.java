@@ -9,6 +9,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
@@ -18,6 +19,9 @@ import java.util.function.Function;
  */
 final class CallIntake {
     private static final int ITERATION_LIMIT = 512;
+    /** The same while an owner is silent. New requests could only queue, and the failover needs the loop. */
+    private static final int FAILOVER_LIMIT = 16;
+
     private static final int QUEUE_LIMIT = 100_000;
 
     private final Function<String, OperationFailure> refusal;
@@ -27,9 +31,9 @@ final class CallIntake {
     private final Map<String, Integer> queuedByLease = new HashMap<>();
 
     /** @param refusal creates the error for a request that finds the queue full */
-    CallIntake(Timers timers, Function<String, OperationFailure> refusal) {
+    CallIntake(Timers timers, BooleanSupplier awaitsOwner, Function<String, OperationFailure> refusal) {
         this.refusal = refusal;
-        this.pacer = new Pacer(timers, ITERATION_LIMIT);
+        this.pacer = new Pacer(timers, () -> awaitsOwner.getAsBoolean() ? FAILOVER_LIMIT : ITERATION_LIMIT);
     }
 
     /**

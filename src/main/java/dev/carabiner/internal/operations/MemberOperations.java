@@ -114,7 +114,8 @@ public final class MemberOperations implements Operations {
         this.hotKeys = hotKeys;
         this.entities = entities;
         this.counters = new CounterOperations(counters);
-        this.intake = new CallIntake(locks.timers(), locks.coordinator().capacity()::refuse);
+        this.intake = new CallIntake(
+                locks.timers(), locks::awaitsOwner, locks.coordinator().capacity()::refuse);
     }
 
     @Override

@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 
 final class CallIntakeTest {
     private final ManualTime time = new ManualTime();
-    private final CallIntake intake = new CallIntake(time, LockFailures::saturated);
+    private boolean awaitsOwner;
+    private final CallIntake intake = new CallIntake(time, () -> awaitsOwner, LockFailures::saturated);
     private final List<String> run = new ArrayList<>();
 
     private void take(String op, String id) {
@@ -44,5 +45,19 @@ final class CallIntakeTest {
         intake.submit("cluster.health", JsonObject.of(), () -> run.add("health"));
 
         assertThat(run).endsWith("acquire a511", "health");
+    }
+
+    @Test
+    void burst_whileAnOwnerIsSilent_takesShorterTurns() {
+        IntStream.range(0, 100).forEach(i -> take("acquire", "before" + i));
+        awaitsOwner = true;
+
+        IntStream.range(0, 2_000).forEach(i -> take("acquire", "a" + i));
+        time.pass(Timers.NEXT_ITERATION);
+        assertThat(run).hasSize(100 + 16);
+        awaitsOwner = false;
+        time.pass(Timers.NEXT_ITERATION);
+
+        assertThat(run).hasSize(100 + 16 + 512);
     }
 }

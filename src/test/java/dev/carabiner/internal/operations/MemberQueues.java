@@ -29,7 +29,7 @@ public final class MemberQueues {
     /** The intake is congested by as many calls as it runs in one iteration. */
     public static List<LeaseOp> callIntake(List<LeaseOp> arrivals) {
         ManualTime time = new ManualTime();
-        CallIntake intake = new CallIntake(time, LockFailures::saturated);
+        CallIntake intake = new CallIntake(time, () -> false, LockFailures::saturated);
         List<LeaseOp> left = new ArrayList<>();
         behind(512, arrivals).forEach(request -> intake.submit(request.op(), request.args(), () -> left.add(request)));
         time.passMillis(10);

@@ -3,6 +3,7 @@ package dev.carabiner.internal.base.timing;
 import dev.carabiner.internal.ports.Timers;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.function.LongSupplier;
 
 /**
  * Spreads a burst of tasks over several iterations of the event loop, in order, so that the loop
@@ -11,7 +12,7 @@ import java.util.Queue;
  */
 public final class Pacer {
     private final Timers timers;
-    private final long budget;
+    private final LongSupplier budget;
 
     // Owned by the context of the timers.
     private final Queue<Task> waiting = new ArrayDeque<>();
@@ -22,6 +23,10 @@ public final class Pacer {
 
     /** @param budget the cost after which an iteration runs no further task */
     public Pacer(Timers timers, long budget) {
+        this(timers, () -> budget);
+    }
+
+    public Pacer(Timers timers, LongSupplier budget) {
         this.timers = timers;
         this.budget = budget;
     }
@@ -32,12 +37,13 @@ public final class Pacer {
             work.run();
         } else {
             waiting.add(new Task(cost, work));
+            spend(0); // The budget may have shrunk since the last task.
         }
     }
 
     /** Whether the next task would run at once. */
     public boolean isFree() {
-        return waiting.isEmpty() && spent < budget;
+        return waiting.isEmpty() && spent < budget.getAsLong();
     }
 
     public int waiting() {
@@ -47,7 +53,7 @@ public final class Pacer {
     private void spend(long cost) {
         spent += cost;
         // Schedule the reset at half the budget, so that a steady trickle of tasks never waits.
-        if (!scheduled && (2 * spent >= budget || !waiting.isEmpty())) {
+        if (!scheduled && (2 * spent >= budget.getAsLong() || !waiting.isEmpty())) {
             scheduled = true;
             Timers.Timer unused = timers.after(Timers.NEXT_ITERATION, this::nextIteration);
         }
@@ -56,7 +62,7 @@ public final class Pacer {
     private void nextIteration() {
         scheduled = false;
         spent = 0;
-        while (!waiting.isEmpty() && spent < budget) {
+        while (!waiting.isEmpty() && spent < budget.getAsLong()) {
             Task next = waiting.remove();
             spend(next.cost());
             next.work().run();

@@ -159,6 +159,12 @@ public final class LockRouter {
         new ArrayList<>(inFlight.keySet()).forEach(Call::fail);
     }
 
+    /** Whether the oldest call in flight waits for an owner that has not replied for a second, as in a failover. */
+    public boolean awaitsOwner() {
+        return !inFlight.isEmpty()
+                && isSilent(inFlight.keySet().iterator().next().target().shard(), Call.ATTEMPT_TIMEOUT);
+    }
+
     Optional<String> ownerOf(int shard) {
         return routes.get(shard).owner();
     }

@@ -192,8 +192,8 @@ final class LaneInbox {
     }
 
     /**
-     * Begins with small batches, and doubles them until the inbox is empty. Renewals have waited
-     * through the failover, and their replies would also wait for the work of all else in their batch.
+     * Begins with small batches, until the inbox is empty. Renewals have waited through the failover,
+     * and their replies would also wait for all else in their batch. Once they are few, batches double.
      */
     void startSlowly() {
         slowStart = OptionalInt.of(FIRST_BATCH_LIMIT);
@@ -230,8 +230,12 @@ final class LaneInbox {
             }
         }
         passed.forEach(slots::addFirst);
-        int doubled = 2 * slowStart.orElse(limit);
-        slowStart = slots.isEmpty() || doubled >= limit ? OptionalInt.empty() : OptionalInt.of(doubled);
+        slowStart.ifPresent(size -> {
+            long renewals =
+                    batch.stream().filter(LockCommand.Renewal.class::isInstance).count();
+            int grown = renewals > size ? size + 1 : 2 * size;
+            slowStart = slots.isEmpty() || grown >= limit ? OptionalInt.empty() : OptionalInt.of(grown);
+        });
         return batch;
     }
 

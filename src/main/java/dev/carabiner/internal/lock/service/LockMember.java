@@ -257,6 +257,11 @@ public final class LockMember {
         return router.pendingLike(target) >= CALL_LIMIT;
     }
 
+    /** See {@link LockRouter#awaitsOwner}. */
+    public boolean awaitsOwner() {
+        return router.awaitsOwner();
+    }
+
     /** Returns the number of the last attempt that this member has sent to any owner. */
     public long lastAttempt() {
         return router.outbox().lastAttempt();

@@ -173,6 +173,17 @@ final class LaneInboxTest {
         assertThat(inbox.next(1_000)).hasSize(100);
     }
 
+    @Test
+    void next_ofANewOwnerWithManyRenewals_growsOnlyByOne() {
+        IntStream.range(0, 20).forEach(i -> offer(acquire(i, 0)));
+        IntStream.range(0, 10).forEach(i -> offer(renewal("k" + i)));
+
+        inbox.startSlowly();
+
+        assertThat(inbox.next(1_000)).hasSize(4 + 10);
+        assertThat(inbox.next(1_000)).hasSize(5);
+    }
+
     private LockCommand renewal(String id) {
         return new LockCommand.Renew(
                 next(), LockTestCluster.key(id), Optional.empty(), OptionalLong.empty(), Principal.ANYBODY);
