@@ -88,6 +88,7 @@ final class LoadSimulation {
             int placementChanges) {}
 
     private final Scenario scenario;
+    private final boolean manyHolders;
     private final LoadFault fault;
     private final LoadCluster cluster;
     private final SimScheduler scheduler;
@@ -107,10 +108,9 @@ final class LoadSimulation {
         this.cluster = new LoadCluster(seed, scenario.machines(), scenario.far() ? FAR : Duration.ZERO);
         this.scheduler = cluster.scheduler;
         this.fault = new LoadFault(cluster);
-        // Each holder renews each shard by itself. Thirty would need more than a cold, starved owner has.
-        int connections = scenario.machines() == Machines.STARVED && scenario.load() != Load.HOLDING
-                ? between(10, 30)
-                : between(1, 4);
+        this.manyHolders =
+                scenario.machines() == Machines.STARVED && (scenario.load() != Load.HOLDING || scheduler.chance(0.5));
+        int connections = manyHolders ? between(10, 30) : between(1, 4);
         this.crowd = scenario.embedded() ? embedded(survivor(), connections) : clients("crowd", connections);
         this.bystander = scenario.embedded() ? embedded(survivor(), 1) : clients("bystander", 1);
     }
@@ -236,7 +236,8 @@ final class LoadSimulation {
     private void holding() {
         startBystander();
         // The slowest member can release so many within their time to live, after which a release gives up.
-        for (int i = between(1_800, 2_400); i > 0; i--) {
+        // Many holders need a command for nearly each lease. With as many, that alone would fill a cold, starved owner.
+        for (int i = manyHolders ? between(400, 600) : between(1_800, 2_400); i > 0; i--) {
             crowd.hold("order/" + i, DILIGENT);
         }
         await("the leases", crowd::isServed);
