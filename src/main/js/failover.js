@@ -99,12 +99,16 @@ export class FailoverPolicy {
   }
 
   /**
-   * @param {Unanswered} call
+   * A member with a quorum is rarely to blame, so the try is not worth sending a burst again.
+   *
+   * @param {Unanswered[]} sent
+   * @param {number} pending
    * @param {number} now
-   * @returns {boolean} whether it is a renewal that should go to another member, while its lease has the time for that
+   * @returns {boolean} whether a renewal should go to another member, while its lease has the time for that
    */
-  risksLease({ sentAt, timeout }, now) {
-    return timeout !== undefined && now - sentAt >= (this.#failedProbes > 0 ? PROBE_DELAY : timeout);
+  risksLease(sent, pending, now) {
+    return sent.some(({ sentAt, timeout }) => timeout !== undefined
+      && (this.#failedProbes > 0 ? now - sentAt >= PROBE_DELAY : pending <= UNREAD_LIMIT && now - sentAt >= timeout * 3 / 4));
   }
 
   /** @param {number} now */

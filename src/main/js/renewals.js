@@ -208,8 +208,8 @@ export class RenewalSchedule {
       this.#repeatAt(renewal, sentAt + Math.max(patience, 20));
     }
     const leases = request.map(({ lease }) => lease.args);
-    // A late answer is as valid as an early one. After half the ttl, a sixth is left for another member.
-    const timeout = Math.floor(Math.min(LONGEST_RENEW_TIMEOUT, ...request.map(({ ttl }) => ttl / 2)));
+    // A late answer is as valid as an early one, for as long as the lease lasts.
+    const timeout = Math.floor(Math.min(LONGEST_RENEW_TIMEOUT, ...request.map(({ ttl }) => ttl * 2 / 3)));
     const outcomes = await this.#ask(leases, timeout > DEFAULT_RENEW_TIMEOUT ? timeout : undefined).catch(error => {
       if (error.code === 'too_large' && leases.length > 1) {
         this.#bytesAccepted = bytesOf(leases) / 2;

@@ -65,7 +65,7 @@ for (const health of [healthy, silent, refusing]) {
 
     await time.pass(12_000);
 
-    assert.equal(members.asked('lock.renew')[0].args.timeout, 5_000);
+    assert.equal(members.asked('lock.renew')[0].args.timeout, 6_666);
     assert.equal(lease.signal.aborted, false);
   });
 }
@@ -78,4 +78,17 @@ test('a member of an older release gets neither a timeout nor a probe', async ()
 
   assert.equal(members.sockets.length, 2);
   assert.equal(members.requests.some(({ op, args }) => op === 'cluster.health' || args?.timeout), false);
+});
+
+test('a late renewal is no reason to send a burst again', async () => {
+  await connectTo({ 'lock.renew': silent, 'cluster.health': healthy });
+  await client.locks.acquire('a', { ttl: 10_000 });
+  members.on['lock.acquire'] = silent;
+
+  for (let i = 0; i < 300; i++) {
+    watched(client.call('lock.acquire', { lock: `b${i}`, wait: 60_000 }));
+  }
+  await time.pass(9_500);
+
+  assert.equal(members.sockets.length, 1);
 });

@@ -251,15 +251,21 @@ final class Calls {
      * @param limit how late a response may be
      */
     boolean anyOverdueAt(long nowNanos, Duration limit) {
-        if (pending.size() > SendWindow.SIZE
-                && servedNanos.isPresent()
-                && nowNanos - servedNanos.getAsLong() <= limit.toNanos()) {
+        if (isBurst() && servedNanos.isPresent() && nowNanos - servedNanos.getAsLong() <= limit.toNanos()) {
             return false;
         }
         return byWaitEnd.entrySet().stream()
                 .takeWhile(call -> call.getValue().isLateAt(nowNanos, limit))
                 .anyMatch(call -> call.getValue().isOverdueAt(nowNanos, limit)
                         && !window.holdsBack(call.getKey().id()));
+    }
+
+    boolean isBurst() {
+        return pending.size() > SendWindow.SIZE;
+    }
+
+    boolean hasRenewals() {
+        return !renewals.isEmpty();
     }
 
     /** Whether a renewal that the current socket has carried meets the condition. */

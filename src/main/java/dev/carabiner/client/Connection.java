@@ -482,18 +482,21 @@ final class Connection implements MemberSocket.Listener {
         if (calls.anyOverdueAt(
                 nowNanos, isMerelySlow(nowNanos) ? Request.SLOW_MEMBER_TIMEOUT : Request.SILENCE_TIMEOUT)) {
             leave("it is not responding");
-        } else if (calls.anyRenewalInFlight(call -> risksLease(call, nowNanos))) {
+        } else if (rotation.hasOthers() && risksLease(calls, nowNanos)) {
             leave("a renewal is late");
         } else if (takesTimeouts() && probe.takeRequest(nowNanos)) {
             send(HealthProbe.REQUEST);
         }
     }
 
-    /** Whether a renewal should go to another member, while its lease still has the time for that. */
-    boolean risksLease(Request renewal, long nowNanos) {
-        return rotation.hasOthers()
-                && (renewal.hasTimedOutAt(nowNanos)
-                        || (probe.hasFailed() && renewal.isOverdueAt(nowNanos, HealthProbe.DELAY)));
+    /**
+     * Whether a renewal should go to another member, while its lease still has the time for that. A
+     * member with a quorum is rarely to blame, so the try is not worth sending a burst again.
+     */
+    private boolean risksLease(Calls calls, long nowNanos) {
+        return probe.hasFailed()
+                ? calls.anyRenewalInFlight(call -> call.isOverdueAt(nowNanos, HealthProbe.DELAY))
+                : !calls.isBurst() && calls.anyRenewalInFlight(call -> call.isRunningOutAt(nowNanos));
     }
 
     private boolean isMerelySlow(long nowNanos) {

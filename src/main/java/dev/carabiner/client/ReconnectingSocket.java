@@ -313,7 +313,7 @@ final class ReconnectingSocket {
     private void sendBacklog() {
         move.moveIfDrained();
         // A refused caller may run at once, and a write may end the socket.
-        while (isUp() && !move.holdsBackNextCall()) {
+        while (isUp() && !move.holdsBackNextCall() && !awaitsWelcome()) {
             Optional<Map.Entry<Long, Request>> next = calls.takeNext();
             if (next.isEmpty()) {
                 break;
@@ -323,9 +323,14 @@ final class ReconnectingSocket {
         if (isUp() && calls.takePing()) {
             connection.ifPresent(open -> open.send(PING));
         }
-        if (!calls.holdsBackRetries()) {
+        if (!calls.holdsBackRetries() && !awaitsWelcome()) {
             connection.ifPresent(Connection::retriesSent);
         }
+    }
+
+    /** Renewals go first, and only the {@code welcome} says whether they may keep their timeouts. */
+    private boolean awaitsWelcome() {
+        return expectsWelcome && reconnectedNanos.isPresent() && calls.hasRenewals();
     }
 
     private void send(long id, Request request) {
@@ -386,13 +391,14 @@ final class ReconnectingSocket {
             member = connection.flatMap(Connection::member);
             states.enter(ClientState.CONNECTED, Optional.empty());
             calls.startOver();
+            if (opened.future().isComplete()) {
+                reconnectedNanos = Optional.of(ticker.nanoTime());
+            }
             sendBacklog();
             watcher.startAgain();
-            if (!opened.tryComplete()) {
-                reconnectedNanos = Optional.of(ticker.nanoTime());
-                if (!expectsWelcome || connection.filter(Connection::isWelcomed).isPresent()) {
-                    notifyReconnect();
-                }
+            opened.tryComplete();
+            if (!expectsWelcome || connection.filter(Connection::isWelcomed).isPresent()) {
+                notifyReconnect();
             }
         }
 
@@ -474,12 +480,6 @@ final class ReconnectingSocket {
             Optional<Request> refused =
                     message.id().flatMap(id -> calls.removeRefused(id, message.failure(), ticker.nanoTime()));
             refused.ifPresent(call -> call.refuse(message.failure()));
-            if (message.failure().code() == ErrorCode.UNAVAILABLE
-                    && refused.filter(Request::renews).isPresent()) {
-                connection
-                        .filter(current -> current.risksLease(refused.get(), ticker.nanoTime()))
-                        .ifPresent(current -> current.leave("a renewal has failed"));
-            }
             if (message.failure().code() == ErrorCode.INTERNAL) {
                 // A member that is cut off responds so to a change, and must not seem healthy for it.
                 return refused.filter(Request::changesCounter).isPresent();
@@ -507,6 +507,7 @@ final class ReconnectingSocket {
     private void notifyReconnect() {
         if (reconnectedNanos.isPresent() && isUp()) {
             reconnectedNanos = Optional.empty();
+            sendBacklog();
             reconnectListeners.forEach(Runnable::run);
         }
     }

@@ -154,12 +154,12 @@ final class Request {
         args.remove(RenewalTimeout.FIELD);
     }
 
-    /** Whether this renewal has waited as long as it asked to. */
-    boolean hasTimedOutAt(long nowNanos) {
+    /** Whether this renewal has used three quarters of its timeout. The rest is enough for another member. */
+    boolean isRunningOutAt(long nowNanos) {
         long millis = millisOf(args, RenewalTimeout.FIELD);
         return millis > 0
                 && sentNanos
-                        .filter(sent -> (nowNanos - sent) / 1_000_000 >= millis)
+                        .filter(sent -> (nowNanos - sent) / 1_000_000 >= millis * 3 / 4)
                         .isPresent();
     }
 

@@ -92,7 +92,7 @@ final class SlowMemberIT {
     }
 
     @Test
-    void renewal_thatOutlastsItsTimeout_movesOn_andStillTakesTheLateResponse() {
+    void renewal_thatRunsOutOfTime_movesOn_andStillTakesTheLateResponse() {
         passOnlyHealthChecks();
         second.answer(
                 (socket, request) -> FakeMember.succeed(first.sockets().get(0), request, JsonObject.of("ttl", 4_000)));

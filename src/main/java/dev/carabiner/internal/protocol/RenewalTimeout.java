@@ -17,9 +17,9 @@ public final class RenewalTimeout {
 
     private RenewalTimeout() {}
 
-    /** Returns half of a time to live, within the bounds. A sixth of the lease is then left for another member. */
+    /** Returns what is left of a time to live when its renewal is due, within the bounds. */
     public static Duration forTtl(long ttlMillis) {
-        return Duration.ofMillis(Math.max(DEFAULT.toMillis(), Math.min(ttlMillis / 2, MAX.toMillis())));
+        return Duration.ofMillis(Math.max(DEFAULT.toMillis(), Math.min(ttlMillis * 2 / 3, MAX.toMillis())));
     }
 
     static Duration parse(Arguments args) {

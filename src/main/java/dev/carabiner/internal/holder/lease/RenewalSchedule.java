@@ -121,6 +121,9 @@ public final class RenewalSchedule {
          */
         @SuppressWarnings("ReferenceEquality") // Which set it is, not what it holds.
         public void reconnected(int before) {
+            if (request != null && request.entries.size() > 1) {
+                return; // The link repeats that request over the new connection.
+            }
             long nanos = context.nanoTime() + Math.max(0, before - MIN_WINDOW) * RECONNECT_INTERVAL.toNanos();
             if (before < MIN_WINDOW || (place == scheduled && nanos - atNanos < 0)) {
                 schedule(nanos);

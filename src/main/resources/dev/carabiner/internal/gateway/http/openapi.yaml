@@ -1618,7 +1618,7 @@ components:
       maximum: 8000
       description: |
         How many milliseconds the member waits for the owner, before it responds with `unavailable`. The default is 1800.
-        Half of the `ttl` lets a renewal outlast a slow failover. Members up to 0.4.0 refuse this field.
+        A longer one lets a renewal outlast a slow failover. Members up to 0.4.0 refuse this field.
     LeaseToRenew:
       type: object
       additionalProperties: false

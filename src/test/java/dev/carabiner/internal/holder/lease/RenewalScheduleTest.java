@@ -181,4 +181,16 @@ final class RenewalScheduleTest {
 
         assertThat(inFlight).isOne();
     }
+
+    @Test
+    void reconnection_addsNoCopyOfABulkRequestInFlight() {
+        entries.subList(100, entries.size()).forEach(RenewalSchedule.Entry::stop);
+        delay = Duration.ofSeconds(5);
+        time.passMillis(31_000);
+
+        IntStream.range(0, 100).forEach(i -> entries.get(i).reconnected(i));
+        time.passMillis(100);
+
+        assertThat(inFlight).isEqualTo(100);
+    }
 }
