@@ -119,17 +119,8 @@ final class LoadCallers {
     }
 
     void releaseAll() {
-        releaseAtMost(held.size());
-    }
-
-    void releaseAtMost(int leases) {
-        List<Lease> some = held.subList(0, Math.min(leases, held.size()));
-        some.forEach(this::release);
-        some.clear();
-    }
-
-    int held() {
-        return held.size();
+        held.forEach(this::release);
+        held.clear();
     }
 
     private void acquire(String lock, LockOptions options, Consumer<Lease> use) {

@@ -43,9 +43,6 @@ final class LoadSimulation {
     /** The copies of a large wait, which is reclaimed outside the windows: from the old owner, and twice from a new one. */
     private static final long WAIT_BYTES_LIMIT = 2 << 10;
 
-    /** How many releases a scaled window carries over a distance before the last would give up. */
-    private static final int FAR_RELEASE_LIMIT = 800;
-
     private static final double COMMANDS_A_REQUEST_LIMIT = 2;
 
     /** What the crowd does. */
@@ -173,11 +170,8 @@ final class LoadSimulation {
             case OUTAGE -> outage();
             case POLLING -> polling();
         }
-        do {
-            crowd.releaseAtMost(
-                    scenario.far() && scenario.machines() == Machines.SCALED ? FAR_RELEASE_LIMIT : crowd.held());
-            await("the end of the crowd", crowd::isServed);
-        } while (crowd.held() > 0);
+        crowd.releaseAll();
+        await("the end of the crowd", crowd::isServed);
         await("the gathering of the shards", cluster::isGathered);
         bystanderWorks = false;
         bystander.releaseAll();

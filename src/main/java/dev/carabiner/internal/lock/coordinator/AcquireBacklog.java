@@ -1,7 +1,6 @@
 package dev.carabiner.internal.lock.coordinator;
 
 import dev.carabiner.internal.lock.LockSettings;
-import dev.carabiner.internal.lock.rules.LockLimits;
 import dev.carabiner.internal.ports.Ticker;
 import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.values.LockName;
@@ -29,19 +28,9 @@ import org.jspecify.annotations.Nullable;
  * for quiet connections: those with few acquires outside the window.
  */
 final class AcquireBacklog {
-    /**
-     * A reply is slow if it takes this much longer than the round trips of its path. Each slow one
-     * shrinks the window, so that acquires queue here, where it is fair.
-     */
-    private static final Duration SLOW_REPLY = Duration.ofMillis(200);
-
-    /** For each such time on its path, the window may grow by its initial size. */
-    private static final Duration PATH_STEP = Duration.ofMillis(50);
-
     private final Ticker ticker;
     private final Timers timers;
     private final Window window;
-    private final int initialSize;
     private final LockRouter router;
     private final int spareSlots;
     private final Consumer<PendingAcquire> onAdmitted;
@@ -95,7 +84,6 @@ final class AcquireBacklog {
             LockRouter router,
             Consumer<PendingAcquire> onAdmitted) {
         this.router = router;
-        this.initialSize = settings.limits().window();
         this.ticker = ticker;
         this.timers = timers;
         this.window = new Window(settings.limits().window(), settings.shards());
@@ -154,7 +142,7 @@ final class AcquireBacklog {
             }
             case WINDOW -> {
                 window.leave(shard, 1);
-                adaptWindow(router.pathOf(shard).toNanos(), ticker.nanoTime() - node.admittedNanos);
+                window.adapt(router.pathOf(shard).toNanos(), ticker.nanoTime() - node.admittedNanos);
                 if (!queues.get(shard).isEmpty()) {
                     admitSoon();
                     readyShards.set(shard);
@@ -168,21 +156,8 @@ final class AcquireBacklog {
         }
     }
 
-    private void adaptWindow(long pathNanos, long tookNanos) {
-        long growth = Math.min(1 + pathNanos / PATH_STEP.toNanos(), LockLimits.WINDOW_GROWTH_LIMIT);
-        int step = window.pool() < growth * initialSize ? 1 : 0;
-        resizeWindow(window.pool() + (tookNanos > pathNanos + SLOW_REPLY.toNanos() ? -1 : step));
-    }
-
-    /** Takes back what the window has grown by. A new owner may be nearer, and is busy with its claims. */
     void resetWindow() {
-        resizeWindow(Math.min(window.pool(), initialSize));
-    }
-
-    private void resizeWindow(int acquires) {
-        window.resize(acquires);
-        // Releases keep their room until the acquires of a larger window have ended.
-        router.makeRoomFor(Math.max(window.pool(), window.inFlight()));
+        window.reset();
     }
 
     /** Admits an acquire although the window is full, and first those ahead of it for its lock. */

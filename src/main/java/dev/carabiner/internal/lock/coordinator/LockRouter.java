@@ -42,8 +42,8 @@ public final class LockRouter {
     private final Window window;
     /** Takes renewals while the window is full, so that releases cannot keep them waiting. */
     private final Window reserve;
-    /** The calls in flight, each with the window that it takes room in. */
-    private final Map<Call, Window> inFlight = new LinkedHashMap<>();
+
+    private final Map<Call, Admission> inFlight = new LinkedHashMap<>();
 
     private final List<UnsentCalls> unsent = new ArrayList<>();
     /** The shards that may have a call to start or to retry at the next flush. */
@@ -51,6 +51,9 @@ public final class LockRouter {
 
     private int pendingRenewals;
     private int pendingOthers;
+
+    /** Where a call takes room, and since when. */
+    private record Admission(Window room, long nanos) {}
 
     /** @param backlogSize returns how many acquires wait in the {@link AcquireBacklog} */
     public LockRouter(
@@ -123,6 +126,7 @@ public final class LockRouter {
     /** Redirects the calls whose shard has a new owner. */
     public void ringChanged() {
         routes.forEach(ShardRoute::followRing);
+        window.reset();
         new ArrayList<>(inFlight.keySet()).forEach(this::redirect);
     }
 
@@ -174,18 +178,13 @@ public final class LockRouter {
         return ports.distances().get().pathTo(ownerOf(shard).orElse(""));
     }
 
-    /** Sizes the window for so many new acquires, and the renewals and releases beside them. */
-    void makeRoomFor(int acquires) {
-        window.resize(WINDOW_FACTOR * acquires);
-    }
-
     boolean isSilent(int shard, Duration time) {
         return routes.get(shard).isSilentFor(time);
     }
 
     private void start(Call call) {
         Window room = window.hasRoom(call.target().shard()) ? window : reserve;
-        inFlight.put(call, room);
+        inFlight.put(call, new Admission(room, ports.ticker().nanoTime()));
         room.enter(call.target().shard(), call.target().weight());
         call.attempt();
     }
@@ -193,12 +192,13 @@ public final class LockRouter {
     private void onEnd(Call call) {
         int shard = call.target().shard();
         count(call.target(), -1);
-        Window room = inFlight.remove(call);
-        if (room == null) {
+        Admission admission = inFlight.remove(call);
+        if (admission == null) {
             unsent.get(shard).remove(call);
             return;
         }
-        room.leave(shard, call.target().weight());
+        admission.room().leave(shard, call.target().weight());
+        window.adapt(pathOf(shard).toNanos(), ports.ticker().nanoTime() - admission.nanos());
         if (!unsent.get(shard).isEmpty() || routes.get(shard).hasOverdueAttempts()) {
             startSoon(shard);
         }

@@ -2,6 +2,7 @@ package dev.carabiner.internal.lock.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.internal.lock.LockObserver;
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.LockSettings;
 import dev.carabiner.internal.lock.messages.MemberMessage;
@@ -12,6 +13,7 @@ import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockLimits;
 import dev.carabiner.internal.lock.rules.LockReply;
 import dev.carabiner.internal.lock.service.LockTestCluster;
+import dev.carabiner.internal.ports.Distances;
 import dev.carabiner.internal.ports.ManualRing;
 import dev.carabiner.internal.ports.ManualTime;
 import dev.carabiner.internal.ports.ScriptedBus;
@@ -24,10 +26,12 @@ import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests attempts, their numbers, and where they are sent; the test acts as the owners. */
@@ -38,8 +42,16 @@ final class LockRouterTest {
     private final ManualRing ring = new ManualRing();
     private final List<String> receivers = new ArrayList<>();
     private final List<Commands> asks = new ArrayList<>();
+    private Distances distances = Distances.NONE;
     private final LockRouter router = new LockRouter(
-            new LockPorts("me", time, time, new ScriptedBus(), shard -> new ScriptedRegister(time)),
+            new LockPorts(
+                    "me",
+                    time,
+                    time,
+                    new ScriptedBus(),
+                    shard -> new ScriptedRegister(time),
+                    () -> distances,
+                    LockObserver.NONE),
             ring,
             new LockSettings(2, true, false, Duration.ZERO, LockLimits.DEFAULT, 1, 1),
             this::sent,
@@ -457,5 +469,20 @@ final class LockRouterTest {
         time.passMillis(500);
 
         assertThat(receivers).containsExactly("m1", "m2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"360, 1024", "600, 128"})
+    void window_ofReleases_growsWithDistance_andShrinksWithSlowReplies(long replyMillis, int size) {
+        distances = new Distances(Map.of("m1", Duration.ofMillis(360)), Duration.ZERO, Map.of());
+        owner(1, "m1");
+
+        IntStream.range(0, 3_000).forEach(i -> call(CallTarget.release(0, LockTestCluster.key("r" + i)), "flood"));
+
+        time.passMillis(replyMillis);
+        LongStream.rangeClosed(1, 512).forEach(number -> answer(number, REPLY));
+        time.settle();
+
+        assertThat(commands()).hasSize(512 + size);
     }
 }
