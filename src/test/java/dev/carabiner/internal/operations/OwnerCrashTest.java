@@ -33,7 +33,7 @@ final class OwnerCrashTest {
     private Future<?> release(String id) {
         LeaseArgs lease = new LeaseArgs(LockTestCluster.LOCK, new LeaseId(id), Optional.empty());
         return new LockOperations(cluster.member("m2"), cluster.ringOf("m2"))
-                .release(new ReleaseArgs(lease, Duration.ZERO), Principal.ANYBODY);
+                .release(new ReleaseArgs(lease, Duration.ZERO), Principal.ANYBODY, this);
     }
 
     @Test
