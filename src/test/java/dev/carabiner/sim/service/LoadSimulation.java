@@ -64,7 +64,8 @@ final class LoadSimulation {
         /** The loads take turns, and so do the faults. An outage is fault enough. */
         static Scenario of(long seed) {
             SplittableRandom random = new SplittableRandom(seed);
-            Load load = Load.values()[Math.floorMod(seed, Load.values().length)];
+            Load[] loads = Load.values();
+            Load load = loads[Math.floorMod(seed, loads.length)];
             LoadFault.Kind[] faults = LoadFault.Kind.values();
             LoadFault.Kind fault =
                     load == Load.OUTAGE ? LoadFault.Kind.NONE : faults[Math.floorMod(seed, faults.length)];
