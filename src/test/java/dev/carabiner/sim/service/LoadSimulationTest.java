@@ -21,7 +21,7 @@ class LoadSimulationTest {
 
     @Test
     void burst_whoseStarvedLeaderIsPaused_costsNoLease() {
-        check(1, new Scenario(Load.BURST, LoadFault.Kind.PAUSE, Machines.STARVED, false, false));
+        check(2, new Scenario(Load.BURST, LoadFault.Kind.PAUSE, Machines.STARVED, false, false));
     }
 
     @Test
