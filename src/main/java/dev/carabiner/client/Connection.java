@@ -29,15 +29,6 @@ final class Connection implements MemberSocket.Listener {
 
     /** How long a connection must have lasted for its end to start a new series of tries. */
     private static final Duration STABLE_PERIOD = Duration.ofSeconds(1);
-    /**
-     * The client leaves a member after this many {@code unavailable} responses in a row, if they
-     * span more than {@link #REFUSAL_PERIOD}.
-     */
-    private static final int REFUSAL_LIMIT = 3;
-
-    private static final Duration REFUSAL_PERIOD = Duration.ofSeconds(1);
-    /** The same for a member that is merely slow, by its {@link HealthProbe}. */
-    private static final Duration SLOW_REFUSAL_PERIOD = Duration.ofSeconds(6);
     /** How long an abandoned socket stays open after its successor has carried all retries. */
     private static final Duration CUT_DELAY = Duration.ofSeconds(1);
 
@@ -62,7 +53,7 @@ final class Connection implements MemberSocket.Listener {
     private final CredentialRefusals refusals = new CredentialRefusals();
 
     private Optional<MemberSocket> current = Optional.empty();
-    private HealthProbe probe = new HealthProbe();
+    private FailoverPolicy failover = new FailoverPolicy(this::takesTimeouts);
     private boolean up;
 
     /** Whether the caller of {@code connect} still waits, and so should learn of a mistake at once. */
@@ -264,7 +255,7 @@ final class Connection implements MemberSocket.Listener {
 
     private void use(MemberSocket fresh) {
         up = true;
-        probe = new HealthProbe();
+        failover = new FailoverPolicy(this::takesTimeouts);
         awaited = false;
         if (credentials.exist()) {
             refusals.forget(); // Without a credential, the handshake proves nothing.
@@ -320,8 +311,7 @@ final class Connection implements MemberSocket.Listener {
         } else if (message instanceof ServerMessage.Event event && event.name().equals(LeavingEvent.NAME)) {
             LeavingEvent.parse(event.data()).ifPresent(leaving -> drain(from, leaving));
         } else if (message.respondsTo(HealthProbe.ID)) {
-            probe.onResponse(message);
-            if (probe.hasFailed()) {
+            if (failover.onProbeResponse(message)) {
                 onResponse(true);
             }
         } else if (up) {
@@ -461,46 +451,21 @@ final class Connection implements MemberSocket.Listener {
     /** Records a response, and leaves a member that responds only with {@code unavailable}. */
     void onResponse(boolean unavailable) {
         long now = ticker.nanoTime();
-        current.ifPresent(socket -> socket.onResponse(unavailable, now));
-        if (!unavailable) {
-            return;
-        }
-        probe.doubt();
-        Duration period = isMerelySlow(now) ? SLOW_REFUSAL_PERIOD : REFUSAL_PERIOD;
-        if (rotation.hasOthers()
-                && current.filter(socket -> socket.keepsRefusing(REFUSAL_LIMIT, period, now))
-                        .isPresent()) {
+        failover.onResponse(unavailable, now);
+        if (up && rotation.hasOthers() && failover.keepsRefusing(now)) {
             leave("it keeps refusing requests");
         }
     }
 
     /** Probes a member whose responses are late, and leaves it if they are overdue; called periodically. */
     void checkResponses(Calls calls, long nowNanos) {
-        if (calls.anyOverdueAt(nowNanos, HealthProbe.DELAY)) {
-            probe.doubt();
-        }
-        if (calls.anyOverdueAt(
-                nowNanos, isMerelySlow(nowNanos) ? Request.SLOW_MEMBER_TIMEOUT : Request.SILENCE_TIMEOUT)) {
+        if (failover.isOverdue(calls, nowNanos)) {
             leave("it is not responding");
-        } else if (rotation.hasOthers() && risksLease(calls, nowNanos)) {
+        } else if (rotation.hasOthers() && failover.risksLease(calls, nowNanos)) {
             leave("a renewal is late");
-        } else if (takesTimeouts() && probe.takeRequest(nowNanos)) {
+        } else if (failover.takeProbe(calls, nowNanos)) {
             send(HealthProbe.REQUEST);
         }
-    }
-
-    /**
-     * Whether a renewal should go to another member, while its lease still has the time for that. A
-     * member with a quorum is rarely to blame, so the try is not worth sending a burst again.
-     */
-    private boolean risksLease(Calls calls, long nowNanos) {
-        return probe.hasFailed()
-                ? calls.anyRenewalInFlight(call -> call.isOverdueAt(nowNanos, HealthProbe.DELAY))
-                : !calls.isBurst() && calls.anyRenewalInFlight(call -> call.isRunningOutAt(nowNanos));
-    }
-
-    private boolean isMerelySlow(long nowNanos) {
-        return takesTimeouts() && probe.trustsMemberAt(nowNanos);
     }
 
     /** Returns the round trip to the member; zero while it is not known, or if there is no other member. */

@@ -38,8 +38,6 @@ final class MemberSocket {
     private boolean open;
     private boolean over;
 
-    private int refusals;
-    private long refusedSinceNanos;
     private OptionalLong pingedNanos = OptionalLong.empty();
     private final List<Duration> roundTrips = new ArrayList<>();
 
@@ -226,23 +224,6 @@ final class MemberSocket {
             roundTrips.add(Duration.ofNanos(ticker.nanoTime() - pingedNanos.getAsLong()));
         }
         pingedNanos = OptionalLong.empty();
-    }
-
-    /** Records a response, and whether it was {@code unavailable}. */
-    void onResponse(boolean unavailable, long nowNanos) {
-        if (!unavailable) {
-            refusals = 0;
-        } else if (refusals++ == 0) {
-            refusedSinceNanos = nowNanos;
-        }
-    }
-
-    /**
-     * Whether at least {@code times} responses in a row were {@code unavailable}, for longer than
-     * {@code since}.
-     */
-    boolean keepsRefusing(int times, Duration since, long nowNanos) {
-        return refusals >= times && nowNanos - refusedSinceNanos > since.toNanos();
     }
 
     /**

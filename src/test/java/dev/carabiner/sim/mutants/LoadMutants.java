@@ -84,7 +84,7 @@ final class LoadMutants {
                     "A client leaves a stuck member before its leases end.",
                     failing("LoadSimulationTest#client_ofAStuckMember_keepsItsLeases"),
                     edit("HealthProbe", "wasSentWithin(TIMEOUT, nowNanos)", "true"),
-                    edit("Connection", "call.isRunningOutAt(nowNanos)", "false")),
+                    edit("FailoverPolicy", "call.isRunningOutAt(nowNanos)", "false")),
             BULK_CONFIRMS_ENDED,
             BULK_REPEATS_FIRST_REPLY,
             Mutant.of(
