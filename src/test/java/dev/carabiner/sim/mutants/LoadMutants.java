@@ -33,7 +33,7 @@ final class LoadMutants {
                     "connections take no turns",
                     "A burst holds up no other connection.",
                     failing("BacklogTest#burst_isSentOnce_andHoldsUpNoOtherConnection"),
-                    edit("AcquireBacklog", "byConnection.remove(next.connection);", "")),
+                    edit("RoundRobin", "queues.remove(connection);", "")),
             Mutant.of(
                     "a release passes its acquire in the backlog",
                     "Requests for one lease id keep their order.",
@@ -63,7 +63,7 @@ final class LoadMutants {
                     "releases take no turns",
                     "A flood of releases holds up no other connection.",
                     failing("LockRouterTest#release_behindTheFloodOfAnotherConnection_takesTurnsWithIt"),
-                    edit("UnsentCalls", "releases.remove(next.target().connection());", "")),
+                    edit("CallTarget", "priority, sender", "priority, SHARED")),
             Mutant.of(
                     "a bulk renewal is repeated early",
                     "Late responses do not multiply renewals.",

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -38,8 +37,8 @@ final class AcquireBacklog {
     // Owned by the coordination context.
     private final Map<LockName, Node> lastOfLock = new HashMap<>();
 
-    /** For each shard, the queues of the connections. The first queue is served next. */
-    private final List<Map<Object, Set<Node>>> queues = new ArrayList<>();
+    /** For each shard, the queues of the connections. */
+    private final List<RoundRobin<Node>> queues = new ArrayList<>();
 
     /** For each connection, the number of its acquires in the backlog and in spare slots. */
     private final Map<Object, Integer> outsideWindow = new HashMap<>();
@@ -90,7 +89,7 @@ final class AcquireBacklog {
         this.spareSlots = settings.limits().window() / 4;
         this.onAdmitted = onAdmitted;
         for (int shard = 0; shard < settings.shards(); shard++) {
-            queues.add(new LinkedHashMap<>());
+            queues.add(new RoundRobin<>());
         }
     }
 
@@ -208,14 +207,9 @@ final class AcquireBacklog {
         int[] shards = readyShards.stream().toArray();
         readyShards.clear();
         for (int shard : shards) {
-            Map<Object, Set<Node>> byConnection = queues.get(shard);
+            RoundRobin<Node> byConnection = queues.get(shard);
             while (!byConnection.isEmpty() && window.hasRoom(shard)) {
-                Set<Node> queue = byConnection.values().iterator().next();
-                Node next = queue.iterator().next();
-                // The connection moves to the end of the round.
-                byConnection.remove(next.connection);
-                byConnection.put(next.connection, queue);
-                admit(next);
+                admit(byConnection.nextTurn());
             }
         }
     }
@@ -239,9 +233,7 @@ final class AcquireBacklog {
     }
 
     private void enqueue(Node node) {
-        queues.get(node.acquire.shard)
-                .computeIfAbsent(node.connection, first -> new LinkedHashSet<>())
-                .add(node);
+        queues.get(node.acquire.shard).add(node.connection, node);
     }
 
     private void unlink(Node node) {
@@ -263,8 +255,6 @@ final class AcquireBacklog {
         if (behind != null) {
             enqueue(behind);
         }
-        queues.get(node.acquire.shard)
-                .computeIfPresent(
-                        node.connection, (same, queue) -> queue.remove(node) && queue.isEmpty() ? null : queue);
+        queues.get(node.acquire.shard).remove(node.connection, node);
     }
 }

@@ -3,7 +3,6 @@ package dev.carabiner.internal.lock.coordinator;
 import dev.carabiner.internal.values.LeaseKey;
 import dev.carabiner.internal.values.LockName;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -21,9 +20,7 @@ final class UnsentCalls {
 
     // Owned by the coordination context.
     private final Set<Call> renewals = new LinkedHashSet<>();
-    /** By connection, so that a flood holds up no other one. The first is served next. */
-    private final Map<Object, Set<Call>> releases = new LinkedHashMap<>();
-
+    private final RoundRobin<Call> releases = new RoundRobin<>();
     private final Set<Call> acquires = new LinkedHashSet<>();
     // The calls that are not among the renewals, in their order of arrival, queued or not.
     private final Map<LeaseKey, Set<Call>> byLease = new HashMap<>();
@@ -61,8 +58,7 @@ final class UnsentCalls {
         if (renewals.remove(call)) {
             return;
         }
-        releases.computeIfPresent(
-                call.target().connection(), (connection, same) -> same.remove(call) && same.isEmpty() ? null : same);
+        releases.remove(call.target().connection(), call);
         acquires.remove(call);
         for (LeaseKey lease : call.target().leases()) {
             byLock.computeIfPresent(lease.lock(), (lock, same) -> same.remove(call) && same.isEmpty() ? null : same);
@@ -105,24 +101,15 @@ final class UnsentCalls {
                 .orElseGet(this::nextInTurn);
     }
 
-    /** Returns a release, and moves its connection to the end of the round; without one, an acquire. */
     private Call nextInTurn() {
-        if (releases.isEmpty()) {
-            return acquires.iterator().next();
-        }
-        Set<Call> queue = releases.values().iterator().next();
-        Call next = queue.iterator().next();
-        releases.remove(next.target().connection());
-        releases.put(next.target().connection(), queue);
-        return next;
+        return releases.isEmpty() ? acquires.iterator().next() : releases.nextTurn();
     }
 
     private void enqueueIfReady(Call call) {
         if (call.target().priority() == CallPriority.ACQUIRE) {
             acquires.add(call);
         } else if (call.target().leases().stream().allMatch(lease -> isFirst(call, byLease.get(lease)))) {
-            releases.computeIfAbsent(call.target().connection(), first -> new LinkedHashSet<>())
-                    .add(call);
+            releases.add(call.target().connection(), call);
         }
     }
 

@@ -51,7 +51,7 @@ final class LaneInbox {
     private int weight;
     private int reclaims;
     private long sweptNanos;
-    /** How many such commands the next batch takes; empty once the slow start is over. */
+    /** What {@link #FIRST_BATCH_LIMIT} has grown to; empty once the slow start is over. */
     private OptionalInt slowStart = OptionalInt.empty();
 
     /** Identifies a command and the later copies that can replace it. */
