@@ -50,7 +50,8 @@ public final class Pacer {
         return waiting.size();
     }
 
-    private void spend(long cost) {
+    /** Adds to the cost of this iteration. A task may call this with what is known only once it has run. */
+    public void spend(long cost) {
         spent += cost;
         // Schedule the reset at half the budget, so that a steady trickle of tasks never waits.
         if (!scheduled && (2 * spent >= budget.getAsLong() || !waiting.isEmpty())) {

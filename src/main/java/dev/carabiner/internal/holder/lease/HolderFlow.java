@@ -11,12 +11,20 @@ public final class HolderFlow {
     /** How many acquires begin in one iteration of the holder's context. */
     private static final int ITERATION_LIMIT = 512;
 
+    /**
+     * An acquire counts once more for each such time that it takes to begin. In a cold or starved
+     * process, a full iteration of a few holders would hold up their renewals for seconds.
+     */
+    private static final Duration USUAL_START = Duration.ofNanos(20_000);
+
+    private final HolderContext context;
     private final MaxWait maxWait = new MaxWait(MAX_WAIT);
     private final Pacer starts;
     private final RenewalSchedule renewals;
     private final RetryQueue retries;
 
     public HolderFlow(HolderContext context, LockLink link) {
+        this.context = context;
         this.starts = new Pacer(context, ITERATION_LIMIT);
         this.renewals = new RenewalSchedule(context, link);
         this.retries = new RetryQueue(context);
@@ -24,7 +32,11 @@ public final class HolderFlow {
 
     /** Begins an acquire: now or, in a burst, after earlier ones. Runs on the holder's context. */
     public void start(Runnable acquire) {
-        starts.run(1, acquire);
+        starts.run(1, () -> {
+            long sinceNanos = context.nanoTime();
+            acquire.run();
+            starts.spend((context.nanoTime() - sinceNanos) / USUAL_START.toNanos());
+        });
     }
 
     public RenewalSchedule renewals() {
