@@ -2,6 +2,7 @@ package dev.carabiner.internal.lock.coordinator;
 
 import dev.carabiner.internal.values.LeaseKey;
 import dev.carabiner.internal.values.LockName;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -20,6 +21,9 @@ final class UnsentCalls {
 
     // Owned by the coordination context.
     private final Set<Call> renewals = new LinkedHashSet<>();
+    /** Renewals of a few leases. They cost little, so they do not wait for holders of thousands. */
+    private final Set<Call> smallRenewals = new LinkedHashSet<>();
+
     private final RoundRobin<Call> releases = new RoundRobin<>();
     private final Set<Call> acquires = new LinkedHashSet<>();
     // The calls that are not among the renewals, in their order of arrival, queued or not.
@@ -30,7 +34,7 @@ final class UnsentCalls {
     void add(Call call) {
         if (call.target().isRenewal()) {
             call.target().leases().forEach(this::takeAlong);
-            renewals.add(call);
+            (mayGoFirst(call.target()) ? smallRenewals : renewals).add(call);
             return;
         }
         for (LeaseKey lease : call.target().leases()) {
@@ -39,6 +43,13 @@ final class UnsentCalls {
                     .add(call);
         }
         enqueueIfReady(call);
+    }
+
+    private boolean mayGoFirst(CallTarget renewal) {
+        return renewal.weight() == 1
+                && renewals.stream()
+                        .allMatch(
+                                earlier -> Collections.disjoint(earlier.target().leases(), renewal.leases()));
     }
 
     /**
@@ -55,7 +66,7 @@ final class UnsentCalls {
 
     /** Removes a call, if it is still here. */
     void remove(Call call) {
-        if (renewals.remove(call)) {
+        if (smallRenewals.remove(call) || renewals.remove(call)) {
             return;
         }
         releases.remove(call.target().connection(), call);
@@ -71,19 +82,19 @@ final class UnsentCalls {
 
     /** The oldest call is always in a queue, so there is no call if the queues are empty. */
     boolean isEmpty() {
-        return renewals.isEmpty() && releases.isEmpty() && acquires.isEmpty();
+        return !hasRenewals() && releases.isEmpty() && acquires.isEmpty();
     }
 
     /** Whether the next call is a renewal, or one that a renewal takes along. */
     boolean hasRenewals() {
-        return !renewals.isEmpty();
+        return !smallRenewals.isEmpty() || !renewals.isEmpty();
     }
 
     /** Removes the next call; there must be one. */
     Call take() {
-        Call next = renewals.isEmpty()
-                ? nextReleaseOrAcquire()
-                : renewals.iterator().next();
+        Set<Call> urgent = smallRenewals.isEmpty() ? renewals : smallRenewals;
+        Call next =
+                urgent.isEmpty() ? nextReleaseOrAcquire() : urgent.iterator().next();
         remove(next);
         return next;
     }

@@ -344,6 +344,26 @@ final class LockRouterTest {
     }
 
     @Test
+    void smallRenewal_passesLargeOnes_butNoneOfItsOwnLease() {
+        owner(1, "m1");
+        List<LeaseKey> many = IntStream.range(0, 100)
+                .mapToObj(i -> LockTestCluster.key("k" + i))
+                .toList();
+        IntStream.range(0, 100).forEach(i -> call(CallTarget.renewal(0, many), "large"));
+        call(CallTarget.renewal(0, many.subList(0, 1)), "one of those");
+        call(CallTarget.renewal(0, List.of(LockTestCluster.key("other"))), "small");
+        time.settle();
+        asks.clear();
+
+        answer(1, REPLY);
+        time.settle();
+
+        assertThat(commands())
+                .extracting(command -> ((LockCommand.Get) command).lock().value())
+                .containsExactly("small", "large");
+    }
+
+    @Test
     void calls_thatWereLost_areRepeatedWhenTheProbeIsAnswered() {
         owner(1, "m1");
         IntStream.range(0, 100).forEach(i -> call(CallTarget.of(0), "a"));
