@@ -130,8 +130,14 @@ final class LockPlacement {
     /**
      * Returns how many parts of its shards each arriving member should have. Each member decides
      * that for itself, when it joins members among which a large table is spread.
+     *
+     * <p>That ends when a member leaves, as in a rolling restart. Its shards would otherwise overload
+     * the settled members, and then move again.
      */
     Map<String, Integer> arriving(RingDescriptor found, List<Member> members) {
+        if (members.stream().anyMatch(member -> member.state() == MemberState.LEAVING)) {
+            return Map.of();
+        }
         Map<String, Integer> parts = new HashMap<>();
         for (Member member : members) {
             Integer taken = found.arriving().get(member.name());

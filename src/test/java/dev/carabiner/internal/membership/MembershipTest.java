@@ -76,6 +76,24 @@ class MembershipTest {
     }
 
     @Test
+    void leave_besideAnArrivingMember_movesEachShardOnce() {
+        cluster.registerBytes(() -> RingView.LARGE_TABLE_BYTES);
+        List<SimMember> members = startAll(2);
+        scheduler.runFor(Duration.ofMinutes(1));
+        SimMember returned = cluster.start("returned");
+        scheduler.runUntil("joined", LATER, () -> returned.joined().succeeded());
+        assertThat(register().arriving()).containsKey("returned");
+
+        Future<Void> left = members.get(1).membership().leave();
+        scheduler.runUntil("left", SOON, left::succeeded);
+        RingView first = members.get(1).view();
+        scheduler.runFor(Duration.ofSeconds(20));
+
+        assertThat(IntStream.range(0, 256))
+                .allMatch(shard -> Shards.owner(first, shard).equals(Shards.owner(returned.view(), shard)));
+    }
+
+    @Test
     void start_givesTheIncarnationOfItsVersion() {
         startAll(3);
         assertThat(register().members()).extracting(Member::incarnation).containsExactlyInAnyOrder(1L, 2L, 3L);
