@@ -107,6 +107,9 @@ export class Addresses {
     const here = this.current;
     if (failed && this.isLearned) {
       this.#learned = this.#learned.filter(url => url !== here); // It may be out of reach from here.
+    } else if (sentOn && this.#tried === 0 && this.#own.length > 2 && !this.isLearned) {
+      // If all clients of a member took the next one, a rolling restart would gather all at one member.
+      this.#at = (this.#at + 1 + Math.floor(Math.random() * (this.#own.length - 1))) % this.#own.length;
     } else {
       this.#at++;
     }

@@ -18,6 +18,8 @@ const RENEWING_REQUESTS_LIMIT = 512;
 const SLOW_RESPONSE = 1_000;
 /** The time between two leases that are renewed only because the connection is new. */
 const RECONNECT_INTERVAL = 2;
+/** How much earlier such a renewal must come than the regular one, to be worth its load. */
+const RECONNECT_GAIN = 10_000;
 
 /**
  * A lease as the schedule sees it. The lease keeps its own deadline.
@@ -108,7 +110,10 @@ export class RenewalSchedule {
     this.#inBulk = features?.includes('lock.renewAll') ?? false;
     const now = this.#clock.now();
     [...this.#renewals.values()].forEach((renewal, index) => {
-      renewal.dueAt = Math.min(renewal.dueAt, now + (index - index % LEAST_RENEWING) * RECONNECT_INTERVAL);
+      const earlyAt = now + (index - index % LEAST_RENEWING) * RECONNECT_INTERVAL;
+      if (renewal.dueAt - earlyAt > (index < LEAST_RENEWING ? 0 : RECONNECT_GAIN)) {
+        renewal.dueAt = earlyAt;
+      }
     });
     this.#wake();
   }

@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { afterEach, test } from 'node:test';
+import { Addresses } from '../../main/js/addresses.js';
 import { connect } from '../../main/js/client.js';
 import { Members, settle, time, watched } from './member.js';
 
@@ -91,4 +92,15 @@ test('a late renewal is no reason to send a burst again', async () => {
   await time.pass(9_500);
 
   assert.equal(members.sockets.length, 1);
+});
+
+test('the clients of a member that leaves scatter over the others', () => {
+  const moves = Array.from({ length: 500 }, () => {
+    const addresses = new Addresses(['ws://a', 'ws://b', 'ws://c'], true);
+    const from = new URL(addresses.current).host;
+    addresses.moveOn(true, false);
+    return from + new URL(addresses.current).host;
+  });
+
+  assert.deepEqual(new Set(moves), new Set(['ab', 'ac', 'ba', 'bc', 'ca', 'cb']));
 });

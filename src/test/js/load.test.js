@@ -139,7 +139,7 @@ test('requests shrink if a proxy accepts less than the member', async () => {
 });
 
 test('a slow member gets a bounded number of renewals, and the rest as it answers', async () => {
-  await take(6_000);
+  await take(6_000, { ttl: 90_000 });
   members.frame = 1_000_000;
   members.on['lock.renewAll'] = silence;
   await reconnect();
@@ -149,8 +149,16 @@ test('a slow member gets a bounded number of renewals, and the rest as it answer
   members.on['lock.renewAll'] = () => ALL_RENEWED;
   members.asked('lock.renewAll').forEach(request => members.answer(request));
   await settle();
-  await time.pass(7_000);
+  await time.pass(9_000);
   assert.equal(new Set(bundles().flat()).size, 6_000);
+});
+
+test('a new socket gets only a few of many leases early, if they are due soon anyway', async () => {
+  await take(1_000);
+  await reconnect();
+  await time.pass(5_000);
+
+  assert.equal(bundles().flat().length, 256);
 });
 
 test('a member that needs 1.5 s for each response still renews every lease in time', async () => {

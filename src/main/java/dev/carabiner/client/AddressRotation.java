@@ -26,6 +26,9 @@ final class AddressRotation {
     static final Duration MAX_DELAY = Duration.ofSeconds(5);
 
     private final RandomGenerator random;
+    /** How many addresses the user has named. They stay first among the addresses. */
+    private final int givenCount;
+
     private final Backoff backoff = new Backoff(FIRST_DELAY, MAX_DELAY);
     private final Map<Address, Host> hosts = new HashMap<>();
     private List<Address> addresses;
@@ -43,6 +46,7 @@ final class AddressRotation {
     AddressRotation(List<Address> addresses, RandomGenerator random) {
         this.addresses = List.copyOf(addresses);
         this.random = random;
+        this.givenCount = addresses.size();
         this.index = random.nextInt(addresses.size());
     }
 
@@ -122,8 +126,10 @@ final class AddressRotation {
      */
     Duration moveOn(boolean goingAway) {
         int round = moves / triesPerRound();
+        // If all clients of a member took the next one, a rolling restart would gather all at one member.
+        boolean scatters = goingAway && moves == 0 && givenCount > 2 && index < givenCount;
+        index = scatters ? (index + random.nextInt(1, givenCount)) % givenCount : (index + 1) % addresses.size();
         moves = Math.min(moves + 1, Integer.MAX_VALUE - 1);
-        index = (index + 1) % addresses.size();
         if (round == 0) {
             return goingAway && hasOthers()
                     ? Duration.ZERO

@@ -34,6 +34,22 @@ final class AddressRotationTest {
     }
 
     @Test
+    void moveOn_afterBeingSentOn_scattersOverTheOtherGivenAddresses() {
+        AddressRotation rotation = of(4, 1);
+        Address leaving = rotation.current();
+        Set<Address> chosen = new HashSet<>();
+
+        for (int i = 0; i < 50; i++) {
+            rotation.moveTo(leaving, "127.0.0.1");
+            rotation.restartRounds();
+            assertThat(rotation.moveOn(true)).isZero();
+            chosen.add(rotation.current());
+        }
+
+        assertThat(chosen).hasSize(3).doesNotContain(leaving);
+    }
+
+    @Test
     void moveOn_withOneAddress_staysThereAndPauses() {
         AddressRotation rotation = of(1, 1);
         Address only = rotation.current();

@@ -40,6 +40,8 @@ public final class RenewalSchedule {
 
     /** The time between two leases that are renewed only because the connection is new. */
     private static final Duration RECONNECT_INTERVAL = Duration.ofMillis(2);
+    /** How much earlier such a renewal must come than the regular one, to be worth its load. */
+    private static final Duration RECONNECT_GAIN = Duration.ofSeconds(10);
 
     /** The size of a lease in a request, without its lock name and lease id. */
     private static final int LEASE_BYTES = 56;
@@ -125,7 +127,7 @@ public final class RenewalSchedule {
                 return; // The link repeats that request over the new connection.
             }
             long nanos = context.nanoTime() + Math.max(0, before - MIN_WINDOW) * RECONNECT_INTERVAL.toNanos();
-            if (before < MIN_WINDOW || (place == scheduled && nanos - atNanos < 0)) {
+            if (before < MIN_WINDOW || (place == scheduled && atNanos - nanos > RECONNECT_GAIN.toNanos())) {
                 schedule(nanos);
             }
         }

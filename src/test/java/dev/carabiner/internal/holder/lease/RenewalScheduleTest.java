@@ -130,6 +130,16 @@ final class RenewalScheduleTest {
     }
 
     @Test
+    void reconnection_shortlyBeforeTheRegularRenewals_addsOnlyAFew() {
+        time.passMillis(20_000);
+
+        IntStream.range(0, entries.size()).forEach(i -> entries.get(i).reconnected(i));
+        time.passMillis(8_000);
+
+        assertThat(renewals).isEqualTo(256);
+    }
+
+    @Test
     void leasesThatFallDueBetweenSockets_waitToGoInBulk() {
         disconnectUntilAllAreDue();
         assertThat(requests).isOne();
