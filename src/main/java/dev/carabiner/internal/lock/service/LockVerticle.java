@@ -3,6 +3,7 @@ package dev.carabiner.internal.lock.service;
 import dev.carabiner.internal.lock.LockObserver;
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.LockSettings;
+import dev.carabiner.internal.lock.owner.OwnerWarmUp;
 import dev.carabiner.internal.mesh.Endpoint;
 import dev.carabiner.internal.mesh.Mesh;
 import dev.carabiner.internal.mesh.MeshBus;
@@ -31,6 +32,8 @@ import java.util.function.Supplier;
  * of thread.
  */
 public final class LockVerticle extends VerticleBase {
+    private static final System.Logger LOG = System.getLogger(LockVerticle.class.getName());
+
     private final String memberId;
     private final SharedRing ring;
     private final LockSettings settings;
@@ -74,6 +77,9 @@ public final class LockVerticle extends VerticleBase {
             LockMember started = new LockMember(ports, ring, settings);
             member = Optional.of(started);
             started.start();
+            coordination()
+                    .executeBlocking(OwnerWarmUp::run, false)
+                    .onFailure(cause -> LOG.log(System.Logger.Level.DEBUG, "the warm-up has failed", cause));
             if (observer != LockObserver.NONE) {
                 RingShifts.follow(memberId, ring, started.shards(), observer);
                 LoopDelay.measure(timers(), observer::loopDelay);
