@@ -103,12 +103,16 @@ export class FailoverPolicy {
    *
    * @param {Unanswered[]} sent
    * @param {number} pending
+   * @param {number | null} pingedAt of a ping without an answer. By the time a paused member has woken and rejoined,
+   *   a short lease is over
    * @param {number} now
    * @returns {boolean} whether a renewal should go to another member, while its lease has the time for that
    */
-  risksLease(sent, pending, now) {
+  risksLease(sent, pending, pingedAt, now) {
+    const isBurst = pending > UNREAD_LIMIT;
+    const isSuspect = this.#failedProbes > 0 || (!isBurst && pingedAt !== null && now - pingedAt >= PROBE_DELAY);
     return sent.some(({ sentAt, timeout }) => timeout !== undefined
-      && (this.#failedProbes > 0 ? now - sentAt >= PROBE_DELAY : pending <= UNREAD_LIMIT && now - sentAt >= timeout * 3 / 4));
+      && (isSuspect ? now - sentAt >= PROBE_DELAY : !isBurst && now - sentAt >= timeout * 3 / 4));
   }
 
   /** @param {number} now */

@@ -71,6 +71,17 @@ for (const health of [healthy, silent, refusing]) {
   });
 }
 
+test('a late renewal leaves a paused member before that wakes', async () => {
+  await connectTo({ 'lock.renew': silent, 'cluster.health': silent });
+  await client.locks.acquire('a', { ttl: 10_000 });
+  await time.pass(3_300);
+
+  members.on.ping = silent;
+  await time.pass(2_200);
+
+  assert.equal(members.sockets.length, 2);
+});
+
 test('a member of an older release gets neither a timeout nor a probe', async () => {
   await connectTo({ 'lock.renew': silent }, ['cluster.health']);
   await client.locks.acquire('a', { ttl: 10_000 });

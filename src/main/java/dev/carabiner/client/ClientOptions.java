@@ -30,9 +30,9 @@ import javax.net.ssl.TrustManagerFactory;
  * @param connecting how long {@link CarabinerClient#connect} keeps trying before it fails; at least
  *     1 ms, default 10 s. Zero if it does not wait: see {@link #connectingInBackground}
  * @param silence how long a member may be silent before the client leaves it for the next one;
- *     500 ms to 1 min, default 3 s. The client sends a ping after two fifths of this time. A wait
- *     keeps its place in the queue if the client retries it at another member within 4 s, so with a
- *     longer time, waits may lose their places.
+ *     500 ms to 1 min, default 3 s. The client sends a ping after two fifths of this time. While a
+ *     renewal is late, it may leave after three fifths. A wait keeps its place in the queue if the
+ *     client retries it at another member within 4 s, so with a longer time, waits may lose their places.
  * @param inFlight how many calls may be pending at once, including waits; 10 to 20,000, default
  *     20,000. A tenth is reserved for operations other than {@code lock.acquire}, so that waits
  *     never block renewals and releases. Cancels and renewals are each counted separately, against

@@ -459,9 +459,11 @@ final class Connection implements MemberSocket.Listener {
 
     /** Probes a member whose responses are late, and leaves it if they are overdue; called periodically. */
     void checkResponses(Calls calls, long nowNanos) {
+        boolean seemsPaused =
+                current.filter(socket -> socket.seemsPausedAt(nowNanos)).isPresent();
         if (failover.isOverdue(calls, nowNanos)) {
             leave("it is not responding");
-        } else if (rotation.hasOthers() && failover.risksLease(calls, nowNanos)) {
+        } else if (rotation.hasOthers() && failover.risksLease(calls, seemsPaused, nowNanos)) {
             leave("a renewal is late");
         } else if (failover.takeProbe(calls, nowNanos)) {
             send(HealthProbe.REQUEST);

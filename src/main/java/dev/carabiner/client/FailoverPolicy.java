@@ -69,9 +69,12 @@ final class FailoverPolicy {
     /**
      * Whether a renewal should go to another member, while its lease still has the time for that. A
      * member with a quorum is rarely to blame, so the try is not worth sending a burst again.
+     *
+     * @param seemsPaused whether even pings get no response. By the time such a member has woken and
+     *     rejoined, a short lease is over
      */
-    boolean risksLease(Calls calls, long nowNanos) {
-        return probe.hasFailed()
+    boolean risksLease(Calls calls, boolean seemsPaused, long nowNanos) {
+        return probe.hasFailed() || (seemsPaused && !calls.isBurst())
                 ? calls.anyRenewalInFlight(call -> call.isOverdueAt(nowNanos, HealthProbe.DELAY))
                 : !calls.isBurst() && calls.anyRenewalInFlight(call -> call.isRunningOutAt(nowNanos));
     }

@@ -203,6 +203,11 @@ final class MemberSocket {
         return silence.isGone(nowNanos);
     }
 
+    /** Whether a ping has had no response for a fifth of the silence that the options allow. */
+    boolean seemsPausedAt(long nowNanos) {
+        return silence.isSuspect(nowNanos);
+    }
+
     /** Returns the shortest of a few round trips. The first calls measure them, and return zero. */
     Duration roundTrip(long nowNanos) {
         if (roundTrips.size() == MEASURING_PINGS) {

@@ -53,6 +53,11 @@ public final class PeerSilence {
         return isOverdue(nowNanos) && isPingPending() && nowNanos - oldestPingNanos > pingNanos;
     }
 
+    /** Whether the peer has used up half of its time to respond to a ping. */
+    public boolean isSuspect(long nowNanos) {
+        return isPingPending() && nowNanos - oldestPingNanos > pingNanos / 2;
+    }
+
     private boolean isPingPending() {
         return pingedNanos - receivedNanos > 0;
     }
