@@ -3,7 +3,6 @@ package dev.carabiner.internal.lock.service;
 import dev.carabiner.internal.lock.LockObserver;
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.LockSettings;
-import dev.carabiner.internal.lock.owner.OwnerWarmUp;
 import dev.carabiner.internal.mesh.Endpoint;
 import dev.carabiner.internal.mesh.Mesh;
 import dev.carabiner.internal.mesh.MeshBus;

@@ -1,4 +1,4 @@
-package dev.carabiner.internal.lock.owner;
+package dev.carabiner.internal.lock.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

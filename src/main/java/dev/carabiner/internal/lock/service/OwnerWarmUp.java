@@ -1,4 +1,4 @@
-package dev.carabiner.internal.lock.owner;
+package dev.carabiner.internal.lock.service;
 
 import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.lock.messages.ShardStateCodec;
@@ -36,7 +36,7 @@ import java.util.Set;
  * a failover needs it. A follower never runs that code, and on a starved host the first run takes a
  * second that short leases do not have. Pure.
  */
-public final class OwnerWarmUp {
+final class OwnerWarmUp {
     private static final String NAME = "warm-up";
     private static final ClockReading NOW = new ClockReading(0, 1);
     private static final long MEMORY_BYTES = 1 << 20;
@@ -63,7 +63,7 @@ public final class OwnerWarmUp {
     }
 
     /** Returns all replies. Takes a few tenths of a second in a new JVM, so it does not belong on an event loop. */
-    public static List<LockReply> run() {
+    static List<LockReply> run() {
         List<LockReply> replies = new ArrayList<>();
         Optional<ShardState> found = Optional.empty();
         for (int claim = 0; claim < CLAIMS; claim++) {
