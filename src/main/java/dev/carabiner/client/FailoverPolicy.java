@@ -74,7 +74,8 @@ final class FailoverPolicy {
      *     rejoined, a short lease is over
      */
     boolean risksLease(Calls calls, boolean seemsPaused, long nowNanos) {
-        return probe.hasFailed() || (seemsPaused && !calls.isBurst())
+        boolean isSuspect = probe.hasFailed() || (seemsPaused && !calls.isBurst());
+        return isSuspect
                 ? calls.anyRenewalInFlight(call -> call.isOverdueAt(nowNanos, HealthProbe.DELAY))
                 : !calls.isBurst() && calls.anyRenewalInFlight(call -> call.isRunningOutAt(nowNanos));
     }
