@@ -44,12 +44,15 @@ final class TokenRotationIT {
         next.addTo(cluster.file(0, "tokens.yaml"));
         next.addTo(cluster.file(1, "tokens.yaml"));
         token.set(next.token());
-        // In this order, the client has to leave n1, and the next address is that of n2.
-        for (int i : List.of(2, 0, 1)) {
+        for (int i : List.of(2, 0)) {
             cluster.member(i).terminate();
             assertThat(cluster.member(i).awaitExit(TestCluster.TIMEOUT)).isZero();
             cluster.start(i);
         }
+        // The client is at n1 now. After a crash it tries the next address, and n2 lacks the new token.
+        cluster.member(1).close();
+        assertThat(cluster.member(1).awaitExit(TestCluster.TIMEOUT)).isNotZero();
+        cluster.start(1);
         for (int i : List.of(2, 0, 1)) {
             Files.delete(cluster.file(i, "tokens.yaml"));
             next.addTo(cluster.file(i, "tokens.yaml"));
