@@ -113,7 +113,7 @@ final class CommitMutants {
                     edit(LANE, "private void lose(Serving current, LockStep step) {", """
                             private void retryOrFail(Serving current) {
                                 busy = true;
-                                context.withTimeout(register.read()).onComplete(read -> {
+                                context.read(register).onComplete(read -> {
                                     if (read.failed() || read.result() == null) {
                                         stepTimer = Optional.of(context.timers().after(Commit.RETRY_DELAY, () -> retryOrFail(current)));
                                         return;

@@ -21,7 +21,7 @@ class LoadSimulationTest {
 
     @Test
     void burst_whoseStarvedLeaderIsPaused_costsNoLease() {
-        check(2, new Scenario(Load.BURST, LoadFault.Kind.PAUSE, Machines.STARVED, false, false));
+        check(14, new Scenario(Load.BURST, LoadFault.Kind.PAUSE, Machines.STARVED, false, false));
     }
 
     @Test
