@@ -33,6 +33,8 @@ public final class SimContext implements Timers, Ticker {
     private double share = 1;
     private long taskNanos;
     private long workedNanos;
+    private long otherThreadsNanos;
+    private long compilationNanos;
     private Supplier<Duration> throttle = () -> Duration.ZERO;
     private long sliceEndNanos;
     private long busyUntilNanos;
@@ -114,6 +116,22 @@ public final class SimContext implements Timers, Ticker {
     @Override
     public OptionalLong processorNanos() {
         return OptionalLong.of(workedNanos);
+    }
+
+    @Override
+    public OptionalLong jvmProcessorNanos() {
+        return OptionalLong.of(workedNanos + otherThreadsNanos);
+    }
+
+    @Override
+    public OptionalLong compilationNanos() {
+        return OptionalLong.of(compilationNanos);
+    }
+
+    /** Counts the processor time of other threads, and the elapsed time of their compilations. */
+    public void workBeside(Duration processor, Duration compiling) {
+        otherThreadsNanos += processor.toNanos();
+        compilationNanos += compiling.toNanos();
     }
 
     /** Shifts the wall clock by this offset from now on. */

@@ -17,4 +17,14 @@ public interface Ticker {
     default OptionalLong processorNanos() {
         return OptionalLong.empty();
     }
+
+    /** The processor time that all threads of this process have used; empty if that is not known. */
+    default OptionalLong jvmProcessorNanos() {
+        return OptionalLong.empty();
+    }
+
+    /** The elapsed time of all finished JIT compilations; empty if that is not known. */
+    default OptionalLong compilationNanos() {
+        return OptionalLong.empty();
+    }
 }

@@ -101,6 +101,35 @@ class LeaderSimulationTest {
     }
 
     @TimedSeeds
+    void leaderStarvedByItsCompilers_stays_forTenSecondsOrUntilThereIsAnotherCause(long seed) {
+        for (String cause : List.of("limit", "time", "disk")) {
+            TimedCluster cluster = started(seed);
+            cluster.followers().forEach(host -> host.cycle(PACE));
+            TimedHost leader = cluster.leader();
+            workBeside(cluster, leader, ofSeconds(1), 60, 100);
+            starveWhile(cluster, leader, () -> true);
+
+            workBeside(cluster, leader, ofSeconds(1), 60, 100);
+            workBeside(cluster, leader, ofSeconds(4), 60, 0); // One long compilation.
+            assertThat(cluster.takeLeaderChanges()).as("compilers").isZero();
+
+            switch (cause) {
+                case "limit" -> workBeside(cluster, leader, ofSeconds(4), 10, 100);
+                case "time" -> {
+                    workBeside(cluster, leader, ofSeconds(5), 60, 100);
+                    assertThat(cluster.takeLeaderChanges()).as("within 10 s").isZero();
+                    workBeside(cluster, leader, ofSeconds(5), 60, 100);
+                }
+                default -> {
+                    cluster.directories.disk(leader.name()).delaySyncs(ofMillis(900));
+                    workBeside(cluster, leader, ofSeconds(5), 60, 100);
+                }
+            }
+            assertThat(cluster.takeLeaderChanges()).as(cause).isOne();
+        }
+    }
+
+    @TimedSeeds
     void busyLeader_isNeitherStarvedNorFar(long seed) {
         TimedCluster cluster = started(seed);
         SimContext loop = cluster.leader().member.context();
@@ -238,6 +267,14 @@ class LeaderSimulationTest {
             if (stall >= 21) {
                 assertThat(changes).as("at stall %d", stall).isZero();
             }
+        }
+    }
+
+    private static void workBeside(
+            TimedCluster cluster, TimedHost host, Duration time, int corePercent, int compilingPercent) {
+        for (long millis = 0; millis < time.toMillis(); millis += 100) {
+            host.member.context().workBeside(ofMillis(corePercent), ofMillis(compilingPercent));
+            cluster.pass(ofMillis(100));
         }
     }
 

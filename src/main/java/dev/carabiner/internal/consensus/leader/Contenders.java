@@ -57,6 +57,9 @@ public final class Contenders {
     private Duration penaltyEnd = Duration.ZERO;
     private boolean stopping;
     private boolean wasStarved;
+    /** When this member was last anything but a starved leader. */
+    private Duration starvationStart = Duration.ZERO;
+
     private Optional<Duration> allGaveWayAt = Optional.empty();
     private Optional<Generation> led = Optional.empty();
 
@@ -82,6 +85,9 @@ public final class Contenders {
         slowVoters.tick(health.lag(), format, ticker.nanoTime());
         if (!slowVoters.isStarved(self)) {
             allGaveWayAt = Optional.empty();
+        }
+        if (!leader.equals(Optional.of(self)) || slowVoters.ownBottleneck() != Occasion.Bottleneck.PROCESSOR) {
+            starvationStart = age();
         }
         if (generation.isEmpty() || format < Vitals.FIRST_FORMAT) {
             own = Optional.empty();
@@ -223,7 +229,10 @@ public final class Contenders {
     Occasion.Starvation starvation(Generation present) {
         Duration uptime = age();
         return new Occasion.Starvation(
-                allGaveWayAt.map(uptime::minus), present.members().anyMatch(this::gaveWayStarved), uptime);
+                health.isBusyCompiling() ? Optional.of(uptime.minus(starvationStart)) : Optional.empty(),
+                allGaveWayAt.map(uptime::minus),
+                present.members().anyMatch(this::gaveWayStarved),
+                uptime);
     }
 
     void onGaveWay() {

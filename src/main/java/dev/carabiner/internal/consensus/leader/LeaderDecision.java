@@ -23,6 +23,8 @@ record LeaderDecision(Action action, Reason reason, Optional<String> successor) 
         SLOW_DISK,
         /** It lacks processor time. */
         STARVED,
+        /** It compiles the code for a new load. A successor would too, and claim the shards besides. */
+        COMPILING,
         /** Each voter was starved when it led. */
         ALL_STARVED,
         /** Its JVM is new, and a starved voter has given way already. */

@@ -31,6 +31,9 @@ final class LeaderRules implements Occasion.Cases<LeaderDecision> {
     /** How long a follower must be healthy, and better by priority or distance. */
     private static final Duration PREFERENCE_DELAY = Duration.ofSeconds(10);
 
+    /** For how long a starved leader stays while it compiles. Compilers that are starved too never finish. */
+    private static final Duration COMPILING_LIMIT = Duration.ofSeconds(10);
+
     /** For how long the compilers of a new JVM can starve its event loop. */
     private static final Duration WARM_UP_PERIOD = Duration.ofMinutes(1);
 
@@ -104,6 +107,9 @@ final class LeaderRules implements Occasion.Cases<LeaderDecision> {
     }
 
     private static Optional<Reason> reasonToStay(Starvation starvation) {
+        if (isWithin(starvation.compiling(), COMPILING_LIMIT)) {
+            return Optional.of(Reason.COMPILING);
+        }
         if (isWithin(starvation.sinceAllGaveWay(), STAY_PERIOD)) {
             return Optional.of(Reason.ALL_STARVED);
         }

@@ -88,12 +88,14 @@ sealed interface Occasion {
     /**
      * The signs that a successor would lack processor time too.
      *
+     * @param compiling how long it has led starved, if its JIT compilers may explain that
      * @param sinceAllGaveWay since the leader last saw that each voter had given way while starved.
      *     Empty again once the leader has recovered, or a member has disconnected
      * @param anyGaveWay whether a voter has recently given way while starved
      * @param uptime of the leader
      */
-    record Starvation(Optional<Duration> sinceAllGaveWay, boolean anyGaveWay, Duration uptime) {}
+    record Starvation(
+            Optional<Duration> compiling, Optional<Duration> sinceAllGaveWay, boolean anyGaveWay, Duration uptime) {}
 
     /**
      * A way in which a follower is better than the leader.

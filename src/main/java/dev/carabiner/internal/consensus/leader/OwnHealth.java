@@ -35,6 +35,7 @@ final class OwnHealth {
     private final Timers timers;
     private final Ticker ticker;
     private final Storage storage;
+    private final CompilerLoad compilers;
 
     // Owned by the coordination context.
     private final long[] stallNanos = new long[RECENT_SAMPLES];
@@ -48,6 +49,7 @@ final class OwnHealth {
         this.timers = timers;
         this.ticker = ticker;
         this.storage = storage;
+        this.compilers = new CompilerLoad(ticker);
         this.lastLateNanos = ticker.nanoTime();
         measure();
     }
@@ -65,6 +67,11 @@ final class OwnHealth {
         return Duration.ofNanos(LongStream.of(stallNanos).max().orElseThrow());
     }
 
+    /** Whether the JIT compilers may explain a lag of this member, whose disk is not slow. */
+    boolean isBusyCompiling() {
+        return compilers.isHigh() && storage.lag().compareTo(SlowVoters.SLOW_LIMIT) < 0;
+    }
+
     void close() {
         next.cancel();
     }
@@ -74,6 +81,7 @@ final class OwnHealth {
         long usedNanos = ticker.processorNanos().orElse(0);
         next = timers.after(SAMPLE_INTERVAL, () -> {
             sample(ticker.nanoTime() - setNanos, ticker.processorNanos().orElse(0) - usedNanos);
+            compilers.sample();
             measure();
         });
     }

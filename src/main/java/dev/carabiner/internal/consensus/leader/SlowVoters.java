@@ -131,7 +131,7 @@ public final class SlowVoters {
         steppedDownNanos = Optional.of(nowNanos);
     }
 
-    private Bottleneck ownBottleneck() {
+    Bottleneck ownBottleneck() {
         if (!isLate(self)) {
             return Bottleneck.NONE;
         }

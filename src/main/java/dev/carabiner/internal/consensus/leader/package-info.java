@@ -9,7 +9,7 @@
  * moves the lead. A change takes three steps:
  *
  * <ol>
- *   <li><b>Measure.</b> {@link OwnHealth} watches this member.
+ *   <li><b>Measure.</b> {@link OwnHealth} and {@link CompilerLoad} watch this member.
  *       {@link SlowVoters}, {@link RoundTrips} and {@link Advantages} keep what the others report,
  *       and {@link Succession} ranks them.
  *   <li><b>Decide.</b> {@link LeaderRules#decide} takes these facts as an {@link Occasion}, and says

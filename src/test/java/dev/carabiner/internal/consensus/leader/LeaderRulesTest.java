@@ -27,8 +27,8 @@ final class LeaderRulesTest {
     private static final Duration WARM = Duration.ofMinutes(1);
     private static final Duration COLD = WARM.minusMillis(1);
     private static final Fitness STARVED = new Fitness(Bottleneck.PROCESSOR, true, NEVER);
-    private static final Starvation NO_SIGNS = new Starvation(NEVER, false, WARM);
-    private static final Starvation ALL_SIGNS = new Starvation(millisAgo(0), true, COLD);
+    private static final Starvation NO_SIGNS = new Starvation(NEVER, NEVER, false, WARM);
+    private static final Starvation ALL_SIGNS = new Starvation(millisAgo(0), millisAgo(0), true, COLD);
     private static final Optional<Advantage> NO_BETTER = Optional.empty();
     private static final HandoverCost SMALL = new HandoverCost(RingView.LARGE_TABLE_BYTES - 1, Duration.ZERO);
     private static final HandoverCost LARGE_AND_NEAR =
@@ -66,18 +66,28 @@ final class LeaderRulesTest {
     }
 
     @Test
+    void tick_starvedWhileCompiling_staysForTenSeconds() {
+        assertThat(decide(new Tick(STARVED, new Starvation(millisAgo(9_999), NEVER, false, WARM))))
+                .isEqualTo(stay(Reason.COMPILING));
+        assertThat(decide(new Tick(STARVED, new Starvation(millisAgo(10_000), NEVER, false, WARM))))
+                .isEqualTo(stepDown(Reason.STARVED));
+    }
+
+    @Test
     void tick_afterAllVotersWereStarved_staysForTenMinutes() {
-        assertThat(decide(new Tick(STARVED, new Starvation(millisAgo(599_999), false, WARM))))
+        assertThat(decide(new Tick(STARVED, new Starvation(NEVER, millisAgo(599_999), false, WARM))))
                 .isEqualTo(stay(Reason.ALL_STARVED));
-        assertThat(decide(new Tick(STARVED, new Starvation(millisAgo(600_000), false, WARM))))
+        assertThat(decide(new Tick(STARVED, new Starvation(NEVER, millisAgo(600_000), false, WARM))))
                 .isEqualTo(stepDown(Reason.STARVED));
     }
 
     @Test
     void tick_afterOneVoterWasStarved_staysInItsFirstMinute() {
-        assertThat(decide(new Tick(STARVED, new Starvation(NEVER, true, COLD)))).isEqualTo(stay(Reason.WARMING_UP));
-        assertThat(decide(new Tick(STARVED, new Starvation(NEVER, true, WARM)))).isEqualTo(stepDown(Reason.STARVED));
-        assertThat(decide(new Tick(STARVED, new Starvation(NEVER, false, COLD))))
+        assertThat(decide(new Tick(STARVED, new Starvation(NEVER, NEVER, true, COLD))))
+                .isEqualTo(stay(Reason.WARMING_UP));
+        assertThat(decide(new Tick(STARVED, new Starvation(NEVER, NEVER, true, WARM))))
+                .isEqualTo(stepDown(Reason.STARVED));
+        assertThat(decide(new Tick(STARVED, new Starvation(NEVER, NEVER, false, COLD))))
                 .isEqualTo(stepDown(Reason.STARVED));
     }
 
@@ -101,9 +111,11 @@ final class LeaderRulesTest {
         Fitness starved = new Fitness(Bottleneck.PROCESSOR, false, millisAgo(0));
 
         assertThat(decide(new Tick(fit, ALL_SIGNS))).isEqualTo(stay(Reason.FIT));
-        assertThat(decide(new Tick(starved, new Starvation(millisAgo(0), true, COLD))))
+        assertThat(decide(new Tick(starved, ALL_SIGNS))).isEqualTo(stay(Reason.COMPILING));
+        assertThat(decide(new Tick(starved, new Starvation(NEVER, millisAgo(0), true, COLD))))
                 .isEqualTo(stay(Reason.ALL_STARVED));
-        assertThat(decide(new Tick(starved, new Starvation(NEVER, true, COLD)))).isEqualTo(stay(Reason.WARMING_UP));
+        assertThat(decide(new Tick(starved, new Starvation(NEVER, NEVER, true, COLD))))
+                .isEqualTo(stay(Reason.WARMING_UP));
         assertThat(decide(new Tick(starved, NO_SIGNS))).isEqualTo(stay(Reason.NEEDED_FOR_QUORUM));
     }
 

@@ -58,7 +58,7 @@ class SlowVotersTest {
     }
 
     private boolean stepsDown(Generation generation) {
-        var noSigns = new Occasion.Starvation(Optional.empty(), false, Duration.ZERO);
+        var noSigns = new Occasion.Starvation(Optional.empty(), Optional.empty(), false, Duration.ZERO);
         var tick = new Occasion.Tick(voters.fitness(generation, nowNanos), noSigns);
         return LeaderRules.decide(tick).action() == LeaderDecision.Action.STEP_DOWN;
     }
