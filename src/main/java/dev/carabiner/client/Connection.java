@@ -452,7 +452,7 @@ final class Connection implements MemberSocket.Listener {
     void onResponse(boolean unavailable) {
         long now = ticker.nanoTime();
         failover.onResponse(unavailable, now);
-        if (up && rotation.hasOthers() && failover.keepsRefusing(now)) {
+        if (up && failover.keepsRefusing(now) && rotation.hasOthers()) {
             leave("it keeps refusing requests");
         }
     }

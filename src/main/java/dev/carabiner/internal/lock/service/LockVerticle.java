@@ -22,6 +22,7 @@ import io.vertx.core.VerticleBase;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
@@ -32,6 +33,9 @@ import java.util.function.Supplier;
  */
 public final class LockVerticle extends VerticleBase {
     private static final System.Logger LOG = System.getLogger(LockVerticle.class.getName());
+
+    /** The members of a JVM share their code. */
+    private static final AtomicBoolean WARMED_UP = new AtomicBoolean();
 
     private final String memberId;
     private final SharedRing ring;
@@ -76,9 +80,11 @@ public final class LockVerticle extends VerticleBase {
             LockMember started = new LockMember(ports, ring, settings);
             member = Optional.of(started);
             started.start();
-            coordination()
-                    .executeBlocking(OwnerWarmUp::run, false)
-                    .onFailure(cause -> LOG.log(System.Logger.Level.DEBUG, "the warm-up has failed", cause));
+            if (!WARMED_UP.getAndSet(true)) {
+                coordination()
+                        .executeBlocking(OwnerWarmUp::run, false)
+                        .onFailure(cause -> LOG.log(System.Logger.Level.DEBUG, "the warm-up has failed", cause));
+            }
             if (observer != LockObserver.NONE) {
                 RingShifts.follow(memberId, ring, started.shards(), observer);
                 LoopDelay.measure(timers(), observer::loopDelay);
