@@ -84,7 +84,7 @@ export class FailoverPolicy {
    * Probes if the member is in doubt. Call this twice a second.
    *
    * @param {Unanswered[]} sent
-   * @param {number} pending the number of requests, with those that wait to be sent
+   * @param {number} pending the number of requests, with those that wait to be sent. Each lease of a renewal counts
    * @param {number} now
    * @returns {boolean} whether an answer is overdue
    */

@@ -608,8 +608,9 @@ export class Link {
   #watchSocket(now) {
     const sent = [...this.#calls].filter(([id]) => !this.#window.holdsBack(id)).map(([, call]) => call);
     const movable = sent.filter(call => isRepeatable(call) || UPKEEP.has(call.op));
-    const overdue = this.#failover.check(movable, this.#calls.size, now)
-      || (this.#addresses.hasOthers && this.#failover.risksLease(movable, this.#calls.size, this.#pingedAt, now));
+    const pending = [...this.#calls.values()].reduce((sum, call) => sum + (call.args?.leases?.length ?? 1), 0);
+    const overdue = this.#failover.check(movable, pending, now)
+      || (this.#addresses.hasOthers && this.#failover.risksLease(movable, pending, this.#pingedAt, now));
     const owes = sent.some(call => now - Math.max(call.sentAt, call.at + call.wait) > ANSWER_DELAY);
     if (overdue || (this.#pingedAt !== null && now - this.#pingedAt > PONG_TIMEOUT)) {
       this.#leave('the member is not responding');

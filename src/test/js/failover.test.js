@@ -105,6 +105,16 @@ test('a late renewal is no reason to send a burst again', async () => {
   assert.equal(members.sockets.length, 1);
 });
 
+test('a late renewal of many leases is a burst too', async () => {
+  await connectTo({ 'lock.renewAll': silent, 'cluster.health': healthy }, ['cluster.health', 'renew.timeout', 'lock.renewAll']);
+  await Promise.all(Array.from({ length: 300 }, (_, i) => client.locks.acquire(`a${i}`, { ttl: 10_000 })));
+
+  await time.pass(9_500);
+
+  assert.notEqual(members.asked('lock.renewAll').length, 0);
+  assert.equal(members.sockets.length, 1);
+});
+
 test('the clients of a member that leaves scatter over the others', () => {
   const moves = Array.from({ length: 500 }, () => {
     const addresses = new Addresses(['ws://a', 'ws://b', 'ws://c'], true);

@@ -260,8 +260,10 @@ final class Calls {
                         && !window.holdsBack(call.getKey().id()));
     }
 
+    /** Whether a failover would send much work again. */
     boolean isBurst() {
-        return pending.size() > SendWindow.SIZE;
+        return pending.size() > SendWindow.SIZE
+                || pending.values().stream().mapToInt(Request::weight).sum() > SendWindow.SIZE;
     }
 
     boolean hasRenewals() {

@@ -175,6 +175,11 @@ final class Request {
         return RenewalsAndReleases.leases(op, args);
     }
 
+    /** Returns how many requests this call stands for: a bulk renewal counts once for each lease. */
+    int weight() {
+        return args.getValue("leases") instanceof JsonArray leases ? leases.size() : 1;
+    }
+
     boolean hasToken() {
         return args.getValue("token") != null;
     }

@@ -3,8 +3,10 @@ package dev.carabiner.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.base.timing.PeerSilence;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
+import java.util.Collections;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -34,6 +36,18 @@ final class FailoverPolicyTest {
         long now = nanos(millis);
 
         assertThat(new FailoverPolicy(() -> true).risksLease(calls, silence.isSuspect(now), now))
+                .isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"200, true", "201, false"})
+    void risksLease_withALateBulkRenewal_onlyForFewLeases(int count, boolean expected) {
+        JsonArray leases = new JsonArray(Collections.nCopies(count, JsonObject.of("lock", "a", "leaseId", "b")));
+        long unused = calls.add(
+                new Request("lock.renewAll", JsonObject.of("leases", leases, "timeout", 8_000), 0, Request.IGNORED));
+        calls.takeNext().orElseThrow().getValue().sent(0);
+
+        assertThat(new FailoverPolicy(() -> true).risksLease(calls, false, nanos(6_000)))
                 .isEqualTo(expected);
     }
 
