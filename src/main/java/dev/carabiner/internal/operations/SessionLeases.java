@@ -32,6 +32,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
@@ -126,9 +127,11 @@ public final class SessionLeases {
                                 : failed(result.cause())));
             }
         }
+        // After the response, the holder retries what has failed. Both attempts would double the load.
+        Promise<Void> done = Promise.promise();
+        BooleanSupplier isAwaited = () -> !closed && !done.future().isComplete();
         byShard.forEach((shard, renewals) -> calls.add(operations
-                .renewAll(
-                        shard, renewals.stream().map(Renewal::grant).toList(), args.timeout(), principal, () -> !closed)
+                .renewAll(shard, renewals.stream().map(Renewal::grant).toList(), args.timeout(), principal, isAwaited)
                 .andThen(replies -> {
                     for (int i = 0; i < renewals.size(); i++) {
                         outcomes[renewals.get(i).index()] = replies.succeeded()
@@ -136,7 +139,7 @@ public final class SessionLeases {
                                 : failed(replies.cause());
                     }
                 })));
-        return allButSilent(calls).map(done -> new RenewedAll(Arrays.asList(outcomes)));
+        return allButSilent(calls).onComplete(done).map(all -> new RenewedAll(Arrays.asList(outcomes)));
     }
 
     /**

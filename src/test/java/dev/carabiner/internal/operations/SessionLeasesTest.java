@@ -17,6 +17,7 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -106,15 +107,36 @@ final class SessionLeasesTest {
         cluster.time.passMillis(10);
 
         var renewed = new LockReply.Each(List.of(new LockReply.Renewed(token, 10_000)));
-        cluster.replay(
-                "m2",
-                new MemberMessage.Replies(
-                        1,
-                        List.of(new MemberMessage.Replies.AttemptReply(
-                                cluster.member("m2").lastAttempt(), renewed))));
+        reply(cluster.member("m2").lastAttempt(), renewed);
         cluster.time.passMillis(1_900);
 
         assertThat(bulk.result().outcomes())
                 .hasExactlyElementsOfTypes(RenewedAll.Succeeded.class, RenewedAll.Failed.class);
+    }
+
+    @Test
+    void renewAll_afterItsResponse_sendsNoMore() {
+        FencingToken token = cluster.hold("m2", "a").token();
+        List<LeaseArgs> both = List.of(
+                new LeaseArgs(LockTestCluster.LOCK, new LeaseId("a"), Optional.empty()),
+                new LeaseArgs(LockTestCluster.LOCK, new LeaseId("b"), Optional.of(token)));
+        cluster.lose((to, message) -> message instanceof MemberMessage.Replies);
+        Future<RenewedAll> bulk = leases.renewAll(
+                new RenewAllArgs(both, Duration.ofSeconds(8)), Principal.ANYBODY, lock -> Optional.empty());
+        cluster.time.passMillis(10);
+        reply(cluster.member("m2").lastAttempt() - 1, new LockReply.Renewed(token, 10_000));
+        cluster.time.passMillis(1_900);
+        assertThat(bulk.succeeded()).isTrue();
+        List<MemberMessage> later = new ArrayList<>();
+        cluster.lose((to, message) -> later.add(message));
+
+        cluster.time.passMillis(3_000);
+
+        assertThat(later).noneMatch(MemberMessage.Commands.class::isInstance);
+    }
+
+    private void reply(long attempt, LockReply reply) {
+        cluster.replay(
+                "m2", new MemberMessage.Replies(1, List.of(new MemberMessage.Replies.AttemptReply(attempt, reply))));
     }
 }
