@@ -7,7 +7,8 @@ public final class Ascii {
     /** Whether all characters lie between the space and the tilde. */
     public static boolean isPrintable(String text) {
         for (int at = 0; at < text.length(); at++) {
-            if (text.charAt(at) < ' ' || text.charAt(at) > '~') {
+            char character = text.charAt(at);
+            if (character < ' ' || character > '~') {
                 return false;
             }
         }
