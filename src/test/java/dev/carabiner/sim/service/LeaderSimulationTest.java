@@ -48,6 +48,17 @@ class LeaderSimulationTest {
     }
 
     @TimedSeeds
+    void starvedLeader_besideAVoterThatStops_stays(long seed) {
+        TimedCluster cluster = started(seed);
+        cluster.members.prepareToLeave(cluster.followers().get(0).member);
+
+        starveWhile(cluster, cluster.leader(), () -> true);
+        cluster.pass(ofSeconds(10));
+
+        assertThat(cluster.takeLeaderChanges()).isZero();
+    }
+
+    @TimedSeeds
     void slowLeaders_backToBack_giveWayAsQuickly(long seed) {
         TimedCluster cluster = started(seed);
         cluster.running().forEach(host -> {

@@ -141,14 +141,16 @@ public final class Contenders {
             String from, Packet.Announcement announcement, GenerationTracker generations, long nowNanos) {
         announcements.put(from, announcement);
         Generation announced = announcement.generation();
-        if (generations.isPresent(announced) && announced.voters().contains(from)) {
+        if (vitalsOf(from).filter(Vitals::stopping).isPresent()) {
+            slowVoters.onLeaving(from);
+        } else if (generations.isPresent(announced) && announced.voters().contains(from)) {
             slowVoters.onAnnouncement(from, announcement, others.liveness().reachableCount(), nowNanos);
         }
     }
 
     public void onDisconnected(String id) {
         announcements.remove(id);
-        slowVoters.onDisconnected(id);
+        slowVoters.onLeaving(id);
         trips.onDisconnected(id);
         allGaveWayAt = Optional.empty();
     }

@@ -94,7 +94,8 @@ public final class SlowVoters {
         }
     }
 
-    void onDisconnected(String id) {
+    /** Records that a member cannot take over: it has disconnected, or is about to. */
+    void onLeaving(String id) {
         successorNanos.remove(id);
     }
 

@@ -95,7 +95,7 @@ class SlowVotersTest {
                 () -> announce("c", VotingStatus.STOPPING, false, REACHED),
                 () -> announce("c", VotingStatus.ELIGIBLE, true, REACHED),
                 () -> announce("c", VotingStatus.ELIGIBLE, false, REACHED - 1),
-                () -> voters.onDisconnected("c"),
+                () -> voters.onLeaving("c"),
                 () -> nowNanos += MemberLiveness.SILENCE_TIMEOUT.toNanos());
         for (Runnable trouble : troubles) {
             follow("c");
