@@ -26,9 +26,13 @@ final class QuietLibraries {
     /** How long after its announcement a member may take to end. Hazelcast gives a node 8 s. */
     static final Duration END_TIMEOUT = Duration.ofSeconds(20);
 
-    /** Warnings that name the member that has gone: their logger, and words of their message. */
+    /** The member left before it responded, or before the call was sent or retried. */
+    private static final String CALL_TO_A_FORMER_MEMBER =
+            " has left (the )?cluster|Not Member! target: |Packet not sent to ";
+
+    /** Warnings that name the member that has gone: their logger, and a pattern for part of their message. */
     private static final Map<String, String> ABOUT_A_MEMBER = Map.of(
-            "com.hazelcast.internal.server.tcp.TcpServerConnection", " closed. Reason: ",
+            "com.hazelcast.internal.server.tcp.TcpServerConnection", " closed\\. Reason: ",
             "com.hazelcast.internal.server.tcp.TcpServerConnectionErrorHandler", "Removing connection to endpoint",
             "com.hazelcast.internal.cluster.impl.MembershipManager", "is suspected to be dead",
             "com.hazelcast.internal.cluster.impl.ClusterHeartbeatManager", "does not have a connection to",
@@ -38,8 +42,8 @@ final class QuietLibraries {
             "com.hazelcast.spi.impl.operationservice.impl.InboundResponseHandler", "No Invocation found for ",
             "com.hazelcast.internal.partition.InternalPartitionService", "This is the master node and received ",
             // Both warn of a call to all partitions, which Hazelcast then repeats at their new owners.
-            "com.hazelcast.spi.impl.operationservice.OperationService", " has left cluster!",
-            "com.hazelcast.spi.impl.operationservice.impl.InvokeOnPartitions", " has left cluster!");
+            "com.hazelcast.spi.impl.operationservice.OperationService", CALL_TO_A_FORMER_MEMBER,
+            "com.hazelcast.spi.impl.operationservice.impl.InvokeOnPartitions", CALL_TO_A_FORMER_MEMBER);
 
     /** Logs that another member is the oldest now, and does not name the one before. */
     private static final String SUCCESSION = "com.hazelcast.internal.cluster.ClusterService";
@@ -84,8 +88,8 @@ final class QuietLibraries {
 
     void open() {
         List<Runnable> opened = new ArrayList<>();
-        ABOUT_A_MEMBER.forEach((logger, words) -> opened.add(
-                ExpectedWarnings.lower(logger, message -> message.contains(words) && namesEndingMember(message))));
+        ABOUT_A_MEMBER.forEach((logger, words) -> opened.add(ExpectedWarnings.lower(
+                logger, Pattern.compile(words).asPredicate().and(this::namesEndingMember))));
         opened.add(ExpectedWarnings.lower(
                 SUCCESSION,
                 message -> message.contains("Mastership of ") && message.contains(" is accepted") && isAnyEnding()));

@@ -54,6 +54,10 @@ final class QuietLibrariesTest {
     @CsvSource({
         "spi.impl.operationservice.OperationService, Member %s - 1 has left cluster!",
         "spi.impl.operationservice.impl.InvokeOnPartitions, Member %s - 1 has left cluster!",
+        "spi.impl.operationservice.OperationService, 'Not Member! target: %s, partitionId: -1'",
+        "spi.impl.operationservice.impl.InvokeOnPartitions, 'Not Member! target: %s, partitionId: -1'",
+        "spi.impl.operationservice.impl.InvokeOnPartitions, Packet not sent to -> %s",
+        "spi.impl.operationservice.impl.InvokeOnPartitions, Member: 1 with address: %s has left the cluster.",
         "spi.impl.operationservice.impl.OutboundResponseHandler, Cannot send response: true to %s. Operation{}",
         "spi.impl.operationservice.impl.InboundResponseHandler, No Invocation found for response sent from %s",
         "internal.partition.InternalPartitionService, This is the master node and received a table from %s."
