@@ -80,6 +80,13 @@ class LockSimulationTest {
                 .isEmpty();
     }
 
+    /** In this seed, a member's last reclaims reach a new owner before the ring in which it drains. */
+    @Test
+    void reclaimsAheadOfTheRing_allPromisesHold() {
+        assertThat(SimulationTally.of(SimulationTally.Kind.ANY, 2_273, 1).failures())
+                .isEmpty();
+    }
+
     private static void tell(long seed) {
         LockSimulation simulation = new LockSimulation(seed);
         simulation.scheduler().readAlong(System.out::println);

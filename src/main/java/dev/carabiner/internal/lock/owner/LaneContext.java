@@ -57,6 +57,7 @@ public final class LaneContext {
 
     // Owned by the coordination context.
     private long commits;
+    private long newestRingVersion;
     private final Set<Future<?>> largeHandovers = new HashSet<>();
 
     public LaneContext(
@@ -146,12 +147,19 @@ public final class LaneContext {
     }
 
     LaneInbox newInbox() {
-        return new LaneInbox(watermarks, inboxes, ticker::nanoTime, this::isDraining);
+        return new LaneInbox(watermarks, inboxes, ticker::nanoTime, this::mayBeDraining);
     }
 
-    private boolean isDraining(String id) {
-        return ring.view().members().stream()
-                .anyMatch(member -> member.id().equals(id) && member.state() == MemberState.LEAVING);
+    /** Records the version of the ring under which a coordinator has sent commands. */
+    public void onRingVersion(long version) {
+        newestRingVersion = Math.max(newestRingVersion, version);
+    }
+
+    /** The commands of a member that drains can arrive before the ring that says so. */
+    private boolean mayBeDraining(String id) {
+        return ring.view().version() < newestRingVersion
+                || ring.view().members().stream()
+                        .anyMatch(member -> member.id().equals(id) && member.state() == MemberState.LEAVING);
     }
 
     /** Returns the size of the commands that wait in all lanes. */

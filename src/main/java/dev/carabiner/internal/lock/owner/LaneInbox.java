@@ -43,7 +43,7 @@ final class LaneInbox {
     private final Watermarks watermarks;
     private final InboxMemory memory;
     private final LongSupplier clock;
-    private final Predicate<String> isDraining;
+    private final Predicate<String> mayBeDraining;
 
     // Owned by the coordination context.
     private final ArrayDeque<Slot> slots = new ArrayDeque<>();
@@ -75,8 +75,8 @@ final class LaneInbox {
         }
     }
 
-    LaneInbox(Watermarks watermarks, InboxMemory memory, LongSupplier clock, Predicate<String> isDraining) {
-        this.isDraining = isDraining;
+    LaneInbox(Watermarks watermarks, InboxMemory memory, LongSupplier clock, Predicate<String> mayBeDraining) {
+        this.mayBeDraining = mayBeDraining;
         this.clock = clock;
         this.sweptNanos = clock.getAsLong();
         this.watermarks = watermarks;
@@ -118,7 +118,7 @@ final class LaneInbox {
     private boolean replaces(LockCommand command, LockCommand earlier) {
         return earlier.origin().number() < command.origin().number()
                 && !(command instanceof LockCommand.Reclaim
-                        && isDraining.test(command.origin().coordinator()));
+                        && mayBeDraining.test(command.origin().coordinator()));
     }
 
     /**

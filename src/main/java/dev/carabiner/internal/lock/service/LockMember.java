@@ -368,6 +368,7 @@ public final class LockMember {
         @Override
         public Boolean commands(MemberMessage.Commands message) {
             watermarks.update(message.coordinator(), message.closedBelow());
+            context.onRingVersion(message.ringVersion());
             Map<Integer, List<LockCommand>> byShard = new LinkedHashMap<>();
             for (MemberMessage.Commands.ShardCommand asked : message.items()) {
                 asked.request().ifPresent(request -> logContext.arrived(request, asked.shard(), asked.command()));
