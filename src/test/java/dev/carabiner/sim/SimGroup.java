@@ -255,6 +255,11 @@ public final class SimGroup {
         survivorLags = lags;
     }
 
+    /** Ends stale name lookups, under which no member can prove that a voter was replaced. */
+    public void refreshLookups() {
+        addresses.refreshLookups();
+    }
+
     /** Gives the next life of this member another address. */
     public void moves(String id) {
         moved.add(id);

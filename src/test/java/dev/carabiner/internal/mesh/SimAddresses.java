@@ -68,6 +68,11 @@ public final class SimAddresses {
         scheduler.world().runAfter(scheduler.between(Duration.ZERO, LOOKUP_DELAY), () -> lookups.remove(host));
     }
 
+    /** Lets the name of each host lead to its present address. */
+    public void refreshLookups() {
+        lookups.keySet().removeAll(addressByHost.keySet());
+    }
+
     public Endpoint of(String host) {
         return addressByHost.computeIfAbsent(host, first -> newAddress());
     }

@@ -450,6 +450,9 @@ final class SimulationStorm {
                 .forEach(context -> context.resume());
         cluster.members().engine().heal();
         outages.ifPresent(SimulationOutages::end);
+        if (profile.consensus()) {
+            group().refreshLookups();
+        }
         // An operator replaces members of the release before that the others have left behind.
         cluster.running().stream()
                 .filter(node -> cluster.members().isLeftBehind(node.member()))
