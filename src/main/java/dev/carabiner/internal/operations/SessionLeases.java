@@ -83,10 +83,14 @@ public final class SessionLeases {
     }
 
     public Future<Renewed> renew(RenewArgs args, Principal principal) {
+        return renew(args, principal, () -> !closed);
+    }
+
+    private Future<Renewed> renew(RenewArgs args, Principal principal, BooleanSupplier isAwaited) {
         LeaseKey key = new LeaseKey(args.lock(), args.leaseId());
         long sequence = subscriptions.onRequest(key);
         return operations
-                .renew(args, principal, () -> !closed)
+                .renew(args, principal, isAwaited)
                 .onSuccess(renewed -> subscriptions.renewed(
                         key,
                         sequence,
@@ -106,6 +110,9 @@ public final class SessionLeases {
         Map<Integer, List<Renewal>> byShard = new LinkedHashMap<>();
         Arrays.fill(outcomes, failed(LockOperations.noReply()));
         List<Future<?>> calls = new ArrayList<>();
+        // After the response, the holder retries what has failed. Both attempts would double the load.
+        Promise<Void> done = Promise.promise();
+        BooleanSupplier isAwaited = () -> !closed && !done.future().isComplete();
 
         for (int i = 0; i < outcomes.length; i++) {
             int index = i;
@@ -121,15 +128,13 @@ public final class SessionLeases {
                 calls.add(renew(
                                 new RenewArgs(
                                         lease.lock(), lease.leaseId(), lease.token(), Optional.empty(), args.timeout()),
-                                principal)
+                                principal,
+                                isAwaited)
                         .andThen(result -> outcomes[index] = result.succeeded()
                                 ? new RenewedAll.Succeeded(result.result().ttl().toMillis())
                                 : failed(result.cause())));
             }
         }
-        // After the response, the holder retries what has failed. Both attempts would double the load.
-        Promise<Void> done = Promise.promise();
-        BooleanSupplier isAwaited = () -> !closed && !done.future().isComplete();
         byShard.forEach((shard, renewals) -> calls.add(operations
                 .renewAll(shard, renewals.stream().map(Renewal::grant).toList(), args.timeout(), principal, isAwaited)
                 .andThen(replies -> {
@@ -139,15 +144,15 @@ public final class SessionLeases {
                                 : failed(replies.cause());
                     }
                 })));
-        return allButSilent(calls).onComplete(done).map(all -> new RenewedAll(Arrays.asList(outcomes)));
+        awaitAllButSilent(calls, done);
+        return done.future().map(all -> new RenewedAll(Arrays.asList(outcomes)));
     }
 
     /**
-     * Completes when all calls have, or a while after the last that succeeded. A long timeout is for a
-     * slow cluster: one silent owner must not hold back the outcomes of the others.
+     * Completes {@code done} when all calls have, or a while after the last that succeeded. A long
+     * timeout is for a slow cluster: one silent owner must not hold back the outcomes of the others.
      */
-    private Future<Void> allButSilent(List<Future<?>> calls) {
-        Promise<Void> done = Promise.promise();
+    private void awaitAllButSilent(List<Future<?>> calls, Promise<Void> done) {
         Timers.Timer[] silence = {() -> {}};
         calls.forEach(call -> call.onSuccess(renewed -> {
             silence[0].cancel();
@@ -157,7 +162,6 @@ public final class SessionLeases {
             silence[0].cancel();
             done.tryComplete();
         });
-        return done.future();
     }
 
     /** One lease of a bulk renewal, with its index and its subscription's sequence number. */

@@ -21,6 +21,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the leases of a session at {@code m2}, while {@code m1} owns the shard. */
 final class SessionLeasesTest {
@@ -114,12 +116,16 @@ final class SessionLeasesTest {
                 .hasExactlyElementsOfTypes(RenewedAll.Succeeded.class, RenewedAll.Failed.class);
     }
 
-    @Test
-    void renewAll_afterItsResponse_sendsNoMore() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void renewAll_afterItsResponse_sendsNoMore(boolean hasToken) {
         FencingToken token = cluster.hold("m2", "a").token();
         List<LeaseArgs> both = List.of(
                 new LeaseArgs(LockTestCluster.LOCK, new LeaseId("a"), Optional.empty()),
-                new LeaseArgs(LockTestCluster.LOCK, new LeaseId("b"), Optional.of(token)));
+                new LeaseArgs(
+                        LockTestCluster.LOCK,
+                        new LeaseId("b"),
+                        Optional.of(token).filter(known -> hasToken)));
         cluster.lose((to, message) -> message instanceof MemberMessage.Replies);
         Future<RenewedAll> bulk = leases.renewAll(
                 new RenewAllArgs(both, Duration.ofSeconds(8)), Principal.ANYBODY, lock -> Optional.empty());
