@@ -141,6 +141,20 @@ class LeaderSimulationTest {
     }
 
     @TimedSeeds
+    void starvedLeader_whoseCompilersAreLongIdle_givesWayWithinTenSeconds(long seed) {
+        TimedCluster cluster = started(seed);
+        cluster.followers().forEach(host -> host.cycle(PACE));
+        TimedHost leader = cluster.leader();
+        workBeside(cluster, leader, ofSeconds(2), 60, 100);
+        workBeside(cluster, leader, ofSeconds(18), 60, 0);
+
+        starveWhile(cluster, leader, () -> true);
+        workBeside(cluster, leader, ofSeconds(8), 60, 0);
+
+        assertThat(cluster.takeLeaderChanges()).isOne();
+    }
+
+    @TimedSeeds
     void busyLeader_isNeitherStarvedNorFar(long seed) {
         TimedCluster cluster = started(seed);
         SimContext loop = cluster.leader().member.context();
