@@ -12,10 +12,11 @@ public final class HolderFlow {
     private static final int ITERATION_LIMIT = 512;
 
     /**
-     * An acquire counts once more for each such time that it takes to begin. In a cold or starved
-     * process, a full iteration of a few holders would hold up their renewals for seconds.
+     * An acquire counts once more for each such time that it takes to begin, so an iteration has a
+     * millisecond. The link spends several times that on sending, and holders share event loops. In a
+     * cold or starved process, longer iterations would hold up their renewals for seconds.
      */
-    private static final Duration USUAL_START = Duration.ofNanos(20_000);
+    private static final Duration USUAL_START = Duration.ofNanos(2_000);
 
     private final HolderContext context;
     private final MaxWait maxWait = new MaxWait(MAX_WAIT);

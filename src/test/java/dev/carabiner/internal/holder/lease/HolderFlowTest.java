@@ -18,7 +18,7 @@ final class HolderFlowTest {
             time, new JsonLink((op, args) -> Future.failedFuture("unused"), () -> 0, JsonObject::new, Optional::empty));
 
     @ParameterizedTest
-    @CsvSource({"0, 512", "1, 11", "20, 1"})
+    @CsvSource({"0, 512", "1, 2", "20, 1"})
     void burst_ofSlowAcquires_yieldsToRenewalsSooner(int millisEach, int inFirstIteration) {
         List<Integer> begun = new ArrayList<>();
 
