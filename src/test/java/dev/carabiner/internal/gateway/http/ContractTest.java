@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import com.sun.management.ThreadMXBean;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.config.CarabinerOptions;
@@ -35,7 +36,6 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadMXBean;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -355,19 +355,18 @@ class ContractTest {
         OperationEndpoint acquire = endpoint(Op.LOCK_ACQUIRE);
         JsonObject args = new JsonObject(
                 "{\"lock\":\"orders/42\",\"ttl\":60000,\"wait\":5000,\"leaseId\":\"billing-7/0193\",\"holder\":\"b\"}");
-        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         long best = Long.MAX_VALUE;
-        for (int round = 0; round < 20; round++) {
-            long start = threads.getCurrentThreadCpuTime();
+        for (int round = 0; round < 2; round++) {
+            long start = threads.getCurrentThreadAllocatedBytes();
             for (int i = 0; i < 1000; i++) {
                 acquire.schema().check(args);
             }
-            best = Math.min(best, threads.getCurrentThreadCpuTime() - start);
+            best = Math.min(best, threads.getCurrentThreadAllocatedBytes() - start);
         }
 
-        // Measures processor time and takes the best of many runs, because other figures measure
-        // other processes. Seen: 25 microseconds.
-        assertThat(best / 1000).as("nanoseconds").isLessThan(100_000);
+        // Unlike processor time, allocation does not depend on the machine's speed. Seen: 9,480 bytes.
+        assertThat(best / 1000).as("bytes").isLessThan(20_000);
     }
 
     @ParameterizedTest
