@@ -87,7 +87,7 @@ final class ShellBlocksIT {
 
     /** A reader waits until a server that a block leaves running is ready. */
     private static String awaitingServer(String block) {
-        return block.endsWith("&\n") ? block + "until curl -s localhost:8090/health/ready; do sleep 0.2; done" : block;
+        return block.endsWith("&\n") ? block + "until curl -sf localhost:8090/health/ready; do sleep 0.2; done" : block;
     }
 
     private String run(String commands, ThreeMembers members) throws IOException, InterruptedException {
