@@ -152,15 +152,16 @@ public final class Acquisition implements LockRequest {
      */
     public void beginWithoutHolding(Map<String, Acquisition> pending, Consumer<HolderLease> keeper) {
         byLeaseId = pending;
+        // Even if the start is delayed, the keeper must come before the listeners that the caller adds.
+        outcome.future().onSuccess(keeper::accept);
         flow.start(() -> {
             if (phase != Phase.OVER) {
-                sendFirst(keeper);
+                sendFirst();
             }
         });
     }
 
-    private void sendFirst(Consumer<HolderLease> keeper) {
-        outcome.future().onSuccess(keeper::accept);
+    private void sendFirst() {
         try {
             drawLeaseId();
         } catch (OperationFailure refused) {

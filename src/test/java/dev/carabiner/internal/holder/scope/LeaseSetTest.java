@@ -231,6 +231,26 @@ final class LeaseSetTest {
     }
 
     @Test
+    void close_whileWorkRunsThatBeganInABurst_keepsItsLease() {
+        Promise<LeaseSet> working = Promise.promise();
+        time.run(() -> {
+            IntStream.range(0, 600).forEach(i -> locks.request("", OPTIONS)); // Each takes a turn, and is refused.
+            var unused = locks.withLocks(List.of("a"), OPTIONS, set -> {
+                working.complete(set);
+                return Promise.promise().future();
+            });
+        });
+        time.passMillis(10);
+        grant("a");
+
+        Future<Void> closed = locks.close();
+
+        assertThat(working.future().result().isHeld()).isTrue();
+        assertThat(link.isQuiet()).isTrue();
+        assertThat(closed.isComplete()).isFalse();
+    }
+
+    @Test
     void minimumHold_ofASet_countsFromItsLastGrant() {
         Future<LeaseSet> set = locks.acquireAll(List.of("a", "b"), OPTIONS.heldAtLeast(Duration.ofSeconds(30)));
         grant("a");
