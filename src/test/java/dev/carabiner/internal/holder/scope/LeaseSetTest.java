@@ -234,7 +234,9 @@ final class LeaseSetTest {
     void close_whileWorkRunsThatBeganInABurst_keepsItsLease() {
         Promise<LeaseSet> working = Promise.promise();
         time.run(() -> {
-            IntStream.range(0, 600).forEach(i -> locks.request("", OPTIONS)); // Each takes a turn, and is refused.
+            for (int i = 0; i < 600; i++) {
+                var unused = locks.request("", OPTIONS); // Takes a turn, and is refused.
+            }
             var unused = locks.withLocks(List.of("a"), OPTIONS, set -> {
                 working.complete(set);
                 return Promise.promise().future();
