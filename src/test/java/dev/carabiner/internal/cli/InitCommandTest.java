@@ -299,6 +299,19 @@ class InitCommandTest {
     }
 
     @Test
+    void newHost_besideUnitsWithoutCompilerFlags_seesNoEditInThem() throws Exception {
+        for (String name : List.of("a", "b", "c")) {
+            Path unit = root.resolve(name + "/carabiner.service");
+            Files.writeString(unit, Files.readString(unit).replaceFirst("java .* -Xmx1g", "java -Xmx1g"));
+        }
+
+        assertThat(init(root, "d=10.0.0.4").out())
+                .asString()
+                .contains("d/carabiner.service")
+                .doesNotContain("lacks this line");
+    }
+
+    @Test
     void folder_thatIsRenamedOrDeleted_isNamed() throws IOException {
         Files.move(root.resolve("a"), root.resolve("first"));
         CommandRun renamed = init(root, "");

@@ -175,6 +175,22 @@ final class JavaStartTest {
                 .contains("= " + value + " ");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "-Dunrelated, Tier4InvocationThreshold, 100000",
+        "-Dunrelated, Tier4CompileThreshold, 300000",
+        "-Dunrelated, Tier4MinInvocationThreshold, 12000",
+        "-Dunrelated, Tier4BackEdgeThreshold, 800000",
+        "-XX:Tier4CompileThreshold=20000, Tier4CompileThreshold, 20000"
+    })
+    void node_delaysTheOptimizingCompiler_unlessTheUserChooses(String given, String flag, int value) throws Exception {
+        for (String start : new String[] {"app/carabiner", entryPoint()}) {
+            ProgramRun run = run("JAVA_TOOL_OPTIONS='-XX:+PrintFlagsFinal " + given + "' " + start + " node");
+
+            assertThat(run.output()).as(start).containsPattern(" " + flag + " += " + value + " ");
+        }
+    }
+
     private static void assertNotStarted(ProgramRun run, String... causes) {
         assertThat(run.status()).as(run.output()).isEqualTo(127);
         assertThat(run.output()).contains(causes);

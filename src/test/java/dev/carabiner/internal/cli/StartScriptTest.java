@@ -88,6 +88,29 @@ final class StartScriptTest {
         assertThat(lines(call.formatted("-XX:VMOptionsFile=flags"))).doesNotContain(COMPILER);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"-XX:Tier4CompileThreshold=9", "-XX:-TieredCompilation", "-XX:CompileThresholdScaling=2"})
+    void node_whoseUserTunesTheCompilers_getsNoThresholds(String flag) throws Exception {
+        assertThat(lines("JAVA_TOOL_OPTIONS=" + flag + " app/carabiner node"))
+                .contains(LOG)
+                .noneMatch(word -> word.contains("Tier"));
+    }
+
+    @Test
+    void node_onAJavaThatRefusesTheThresholds_startsWithoutThem() throws Exception {
+        writeJava("case $* in *Tier4*) echo Unrecognized VM option >&2; exit 1 ;; esac; echo started");
+
+        assertThat(lines("app/carabiner node")).containsExactly("started");
+    }
+
+    @Test
+    void node_withAnAgent_startsItOnce() throws Exception {
+        writeJava("echo \"$JAVA_TOOL_OPTIONS\" >> calls");
+
+        assertThat(lines("JAVA_TOOL_OPTIONS=-javaagent:a app/carabiner node; cat calls"))
+                .containsOnlyOnce("-javaagent:a");
+    }
+
     @Test
     void archive_besideTheJar_isUsedUnlessOneIsBeingWritten() throws Exception {
         String flag = "-XX:SharedArchiveFile=" + Files.createFile(jar.resolveSibling("carabiner.jsa"));

@@ -231,7 +231,7 @@ public final class ClusterFolder {
         others.stream()
                 .limit(1)
                 .flatMap(List::stream)
-                .filter(line -> !unit.contains(line) && others.stream().allMatch(lines -> lines.contains(line)))
+                .filter(line -> !UnitText.has(unit, line) && others.stream().allMatch(lines -> lines.contains(line)))
                 .forEach(line ->
                         findings.notes().add("the unit of " + host.name() + " lacks this line of all others: " + line));
     }

@@ -30,7 +30,16 @@ final class UnitText {
             UMask=0077
             """;
 
+    private static final String COMPILER_FLAGS = "-XX:+IgnoreUnrecognizedVMOptions"
+            + " -XX:Tier4InvocationThreshold=100000 -XX:Tier4CompileThreshold=300000"
+            + " -XX:Tier4MinInvocationThreshold=12000 -XX:Tier4BackEdgeThreshold=800000";
+
     private UnitText() {}
+
+    /** Whether a new unit has this line of another, which may be from a release without the compiler's flags. */
+    static boolean has(String unit, String line) {
+        return unit.contains(line) || unit.replace(" " + COMPILER_FLAGS, "").contains(line);
+    }
 
     /** Adds each restriction about which the unit says nothing yet. */
     static String hardened(String unit, boolean hasPrivilegedPort) {
@@ -87,7 +96,9 @@ final class UnitText {
                 [Service]
                 User=carabiner
                 %s
-                ExecStart=/usr/bin/java -Xmx1g -XX:+ExitOnOutOfMemoryError -jar /opt/carabiner/carabiner.jar node --config %s
+                # The thresholds delay the optimizing compiler, which would take a new member's processors.
+                # Java skips flags that it does not know, so check the spelling of yours.
+                ExecStart=/usr/bin/java %s -Xmx1g -XX:+ExitOnOutOfMemoryError -jar /opt/carabiner/carabiner.jar node --config %s
                 # A graceful shutdown takes at most 25 s.
                 TimeoutStopSec=30
                 # A stopped or drained member exits with 0 and stays down. 143 is SIGTERM while the JVM is starting.
@@ -105,7 +116,7 @@ final class UnitText {
 
                 [Install]
                 WantedBy=multi-user.target
-                """.formatted(unitWord(data), writable, unitWord(settings));
+                """.formatted(unitWord(data), writable, COMPILER_FLAGS, unitWord(settings));
     }
 
     static boolean isMadeBySystemd(Path dataDir) {

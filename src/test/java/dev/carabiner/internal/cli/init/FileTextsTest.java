@@ -48,6 +48,16 @@ class FileTextsTest {
     }
 
     @Test
+    void unit_hasTheCompilerThresholdsOfTheImage_whichJavaMaySkip() throws Exception {
+        List<String> thresholds = Files.readAllLines(Path.of("docker/jvm.defaults")).stream()
+                .filter(line -> line.startsWith("Tier"))
+                .toList();
+
+        assertThat(UnitText.plain(Path.of("/etc/carabiner"), Path.of("/var/lib/carabiner")))
+                .contains("/java -XX:+IgnoreUnrecognizedVMOptions -XX:" + String.join(" -XX:", thresholds) + " -Xmx");
+    }
+
+    @Test
     void unit_withDataElsewhere_mayWriteThereAndQuotesPaths() {
         assertThat(UnitText.plain(Path.of("/srv/it's #1/null"), Path.of("/srv/100% null")))
                 .contains("\nReadWritePaths=\"/srv/100%% null\"\n", " --config \"/srv/it's #1/null/carabiner.yaml\"\n")
