@@ -7,8 +7,6 @@ import java.util.logging.Filter;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Suppresses library warnings about normal events, and log entries for failures that the library
@@ -77,21 +75,11 @@ public final class LogNoiseFilter implements Filter {
         // Any entry brings the counts that are due. So this needs no thread, and a log without
         // entries has no counts either.
         repeated.due(now).forEach(entries -> Logger.getLogger(entries.logger()).log(new Summary(entries)));
-        if (NOISE.stream().anyMatch(noise -> noise.is(logger, message)) || isFailedBusWrite(entry.getThrown())) {
+        if (NOISE.stream().anyMatch(noise -> noise.is(logger, message))) {
             return false;
         }
         boolean othersWarning = entry.getLevel().intValue() >= Level.WARNING.intValue() && !logger.startsWith(OURS);
         return !othersWarning || repeated.isNew(logger, entry.getLevel(), text(entry, message), now);
-    }
-
-    /** Vert.x 5.2.3 throws this when a write to the event bus of a departed member fails, after it has told the sender. */
-    private static boolean isFailedBusWrite(@Nullable Throwable thrown) {
-        return thrown instanceof IllegalStateException
-                && "Promise already completed".equals(thrown.getMessage())
-                && Stream.of(thrown.getStackTrace()).limit(1).anyMatch(top -> top.getMethodName()
-                        .equals("fail"))
-                && Stream.of(thrown.getStackTrace())
-                        .noneMatch(frame -> frame.getClassName().startsWith(OURS));
     }
 
     /** Everything that tells one entry from another. */

@@ -75,6 +75,19 @@ class LogLineTest {
         assertThat(new LogNoiseFilter().isLoggable(noise)).isFalse();
     }
 
+    @Test
+    void isLoggable_promiseThatIsCompletedTwice_isHeard() {
+        // If our code passes a promise to onComplete, the stack has no frame of ours.
+        IllegalStateException twice = new IllegalStateException("Promise already completed");
+        twice.setStackTrace(
+                new StackTraceElement[] {new StackTraceElement("io.vertx.core.Promise", "fail", "Promise.java", 1)});
+        LogRecord entry = entry(Level.SEVERE, "Unhandled exception");
+        entry.setLoggerName("io.vertx.core.impl.ContextImpl");
+        entry.setThrown(twice);
+
+        assertThat(new LogNoiseFilter().isLoggable(entry)).isTrue();
+    }
+
     private static LogRecord entry(Level level, String text) {
         LogRecord entry = new LogRecord(level, text);
         entry.setLoggerName("dev.carabiner.internal.lock.owner.ShardLane");
