@@ -10,6 +10,7 @@ const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[-+.\deE]*/g;
 /**
  * A replacer for the values of a message that `JSON.stringify` would refuse or change. Pass its text to `unmarkNumbers`.
  *
+ * @this {Record<string, unknown>} has the value from before its `toJSON`, which a `Buffer` of Node has
  * @param {string} key
  * @param {unknown} value
  * @returns {unknown}
@@ -23,6 +24,10 @@ export function exactly(key, value) {
   }
   if (Object.is(value, -0)) {
     return `${NUMBER_MARK}-0.0`;
+  }
+  const original = this[key];
+  if (original instanceof Uint8Array || original instanceof ArrayBuffer) {
+    return btoa(Array.from(new Uint8Array(original), byte => String.fromCharCode(byte)).join(''));
   }
   if (value instanceof Map) {
     return Object.fromEntries(value);

@@ -143,3 +143,12 @@ test('no value changes unnoticed', async t => {
   watched(client.request('e', 'k', { bonus: NaN }));
   assert.match(warn.mock.calls[1].arguments[1], /bonus: NaN/);
 });
+
+test('bytes are sent as base64', async t => {
+  const members = new Members();
+  const client = await connected(t, members);
+  const bytes = new Uint8Array([0, 251, 255]).subarray(1);
+  watched(client.request('e', 'k', [bytes, Buffer.from(bytes), bytes.slice().buffer]));
+
+  assert.deepEqual(members.asked('entity.request')[0].args.message, ['+/8=', '+/8=', '+/8=']);
+});

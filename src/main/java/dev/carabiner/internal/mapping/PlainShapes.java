@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.OffsetDateTime;
+import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -37,6 +38,7 @@ final class PlainShapes {
     /** Bounds the digits and the exponent of a decimal: arithmetic with 1e999999999 takes minutes. */
     private static final int DECIMAL_LIMIT = 1_000;
 
+    private static final Pattern TIME_WITHOUT_SECONDS = Pattern.compile("T\\d\\d:\\d\\d[Z+-]");
     private static final Pattern DIGITS = Pattern.compile("-?[0-9]{1,19}");
 
     private static final Shape BOOLEAN = same("true or false", json -> json instanceof Boolean ? json : null);
@@ -64,16 +66,19 @@ final class PlainShapes {
             Map.entry(Double.class, DOUBLE),
             Map.entry(String.class, same("a string of valid Unicode", PlainShapes::string)),
             Map.entry(UUID.class, text("a UUID", PlainShapes::uuid)),
-            Map.entry(Instant.class, text("a time such as 2026-01-31T12:00:00Z", Instant::parse)),
+            Map.entry(Instant.class, text("a time such as 2026-01-31T12:00:00Z", PlainShapes::instant)),
             Map.entry(LocalDate.class, text("a date such as 2026-01-31", LocalDate::parse)),
-            Map.entry(OffsetDateTime.class, text("a time such as 2026-01-31T12:00:00+01:00", OffsetDateTime::parse)),
+            Map.entry(
+                    OffsetDateTime.class,
+                    text(
+                            "a time such as 2026-01-31T12:00:00+01:00",
+                            // Unlike toString, this keeps seconds that are zero, as RFC 3339 demands.
+                            time -> DateTimeFormatter.ISO_OFFSET_DATE_TIME.format((OffsetDateTime) time),
+                            OffsetDateTime::parse)),
             Map.entry(Duration.class, text("a duration such as PT1M30S", Duration::parse)),
             Map.entry(
                     byte[].class,
-                    text(
-                            "base64",
-                            bytes -> Base64.getEncoder().encodeToString((byte[]) bytes),
-                            Base64.getDecoder()::decode)),
+                    text("base64", bytes -> Base64.getEncoder().encodeToString((byte[]) bytes), PlainShapes::bytes)),
             Map.entry(
                     BigDecimal.class,
                     text(
@@ -147,6 +152,18 @@ final class PlainShapes {
     /** An unpaired surrogate has no form in UTF-8, so another member would read another text. */
     private static @Nullable Object string(Object json) {
         return json instanceof String text && EntityArgs.isUnicode(text) ? text : null;
+    }
+
+    /** {@code OffsetDateTime.toString} leaves out seconds that are zero. */
+    private static Object instant(String text) {
+        return TIME_WITHOUT_SECONDS.matcher(text).find()
+                ? OffsetDateTime.parse(text).toInstant()
+                : Instant.parse(text);
+    }
+
+    /** Vert.x writes the alphabet for URLs, and Jackson the usual one. */
+    private static Object bytes(String text) {
+        return Base64.getDecoder().decode(text.replace('-', '+').replace('_', '/'));
     }
 
     /** The JDK also reads {@code 1-1-1-1-1}. */

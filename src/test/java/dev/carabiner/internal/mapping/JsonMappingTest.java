@@ -10,6 +10,7 @@ import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -149,5 +150,26 @@ final class JsonMappingTest {
         for (String wrong : List.of("9223372036854775808", "1.5", "", " 1")) {
             assertThatThrownBy(() -> longs.read(wrong)).hasMessageContaining("an integer");
         }
+    }
+
+    @Test
+    void time_onTheMinute_isWrittenWithSeconds_andReadAsAnInstantWithOrWithoutThem() {
+        OffsetDateTime time = OffsetDateTime.parse("2026-01-31T09:30:00+01:00");
+        Object written =
+                JsonMapping.of("reply", OffsetDateTime.class, leaf -> true).write(time);
+        JsonMapping<Instant> instants = JsonMapping.of("message", Instant.class, leaf -> true);
+
+        assertThat(written).isEqualTo("2026-01-31T09:30:00+01:00");
+        assertThat(instants.read(written)).isEqualTo(time.toInstant());
+        assertThat(instants.read(time.toString())).isEqualTo(time.toInstant());
+    }
+
+    @Test
+    void bytes_areReadAsVertxAndJacksonWriteThem() {
+        byte[] bytes = {-5, -1};
+        JsonMapping<byte[]> mapping = JsonMapping.of("message", byte[].class, leaf -> true);
+
+        assertThat(mapping.read(Json.decodeValue(Json.encode(bytes)))).isEqualTo(bytes);
+        assertThat(mapping.read("+/8=")).isEqualTo(bytes);
     }
 }
