@@ -25,12 +25,16 @@ public final class StageDelivery {
     private static final Duration DROP_TIMEOUT = Duration.ofSeconds(30);
 
     private final Executor couriers;
+
+    /** Completes the overdue stages, for which all couriers may be waiting. */
+    private final Executor reserve;
+
     private final ScheduledExecutorService watchdog;
     private final Duration dropTimeout;
     private final Executor executor;
 
     public StageDelivery(Executor executor) {
-        this(CallbackPools.named("carabiner-stage"), executor);
+        this(new Couriers(newWatchdog()), executor);
     }
 
     StageDelivery(Executor couriers, Executor executor) {
@@ -38,6 +42,16 @@ public final class StageDelivery {
     }
 
     StageDelivery(Executor couriers, ScheduledExecutorService watchdog, Duration dropTimeout, Executor executor) {
+        this(couriers, CallbackPools.named("carabiner-stage"), watchdog, dropTimeout, executor);
+    }
+
+    private StageDelivery(
+            Executor couriers,
+            Executor reserve,
+            ScheduledExecutorService watchdog,
+            Duration dropTimeout,
+            Executor executor) {
+        this.reserve = reserve;
         this.watchdog = watchdog;
         this.dropTimeout = dropTimeout;
         this.couriers = couriers;
@@ -55,7 +69,7 @@ public final class StageDelivery {
 
     /** The same threads, for another executor. */
     public StageDelivery to(Executor other) {
-        return new StageDelivery(couriers, watchdog, dropTimeout, other);
+        return new StageDelivery(couriers, reserve, watchdog, dropTimeout, other);
     }
 
     /** A stage with the outcome of the source. Cancelling it does not affect the source. */
@@ -72,7 +86,7 @@ public final class StageDelivery {
                     : () -> stage.completeExceptionally(unwrapped(failure));
             // The caller must learn of a loss or a reply even if its executor has shut down.
             ScheduledFuture<?> overdue =
-                    watchdog.schedule(() -> couriers.execute(complete), dropTimeout.toMillis(), TimeUnit.MILLISECONDS);
+                    watchdog.schedule(() -> reserve.execute(complete), dropTimeout.toMillis(), TimeUnit.MILLISECONDS);
             var unusedEnd = stage.whenComplete((any, anyFailure) -> overdue.cancel(false));
             run(complete, refusal -> complete.run());
         });

@@ -22,4 +22,26 @@ final class StageDeliveryTest {
                     .isEqualTo(7);
         }
     }
+
+    @Test
+    void directExecutor_withMuchWorkThatWaitsForFurtherOutcomes_completesAll() {
+        StageDelivery delivery = new StageDelivery(Runnable::run);
+        CompletableFuture<Integer> further = new CompletableFuture<>();
+        CompletableFuture<Integer> awaited = delivery.of(further);
+        for (int i = 0; i < 100; i++) {
+            delivery.run(awaited::join, refusal -> {});
+        }
+
+        further.complete(7);
+
+        assertThat(awaited).succeedsWithin(Duration.ofSeconds(20)); // Before it is overdue.
+    }
+
+    @Test
+    void outcome_whileNoCourierIsFree_arrivesWhenItIsOverdue() {
+        StageDelivery delivery =
+                new StageDelivery(task -> {}, StageDelivery.newWatchdog(), Duration.ofMillis(10), Runnable::run);
+
+        assertThat(delivery.of(CompletableFuture.completedFuture(7))).succeedsWithin(Duration.ofSeconds(20));
+    }
 }
