@@ -3,6 +3,7 @@ package dev.carabiner.internal.holder.lease;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.Lease;
 import dev.carabiner.LockException;
+import dev.carabiner.internal.base.log.ShutdownLog;
 import dev.carabiner.internal.base.timing.Deadlines;
 import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.protocol.PartitionLocks;
@@ -361,7 +362,10 @@ public final class HolderLease implements Lease, Holding {
     /** Reports a loss while work may still run. The lease expires after its minimum hold. */
     public void abandon() {
         if (stage == Stage.HELD) {
-            LOG.log(levelOfLoss(), "work under lock {0} did not end in time; its lease is left to expire", lock());
+            ShutdownLog.log(
+                    LOG,
+                    levelOfLoss(),
+                    "work under lock " + lock() + " did not end in time; its lease is left to expire");
             lingers = true;
             Future<Void> prolonged =
                     minimumHold().map(MinimumHold::leaveToExpire).orElseGet(Future::succeededFuture);

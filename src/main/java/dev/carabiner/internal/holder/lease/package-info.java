@@ -1,7 +1,7 @@
 /**
  * One lease at its holder, from the acquire through its renewals to its release or loss.
  *
- * <p>May use {@code dev.carabiner}, {@code values}, {@code base.timing}, {@code protocol},
+ * <p>May use {@code base.log}, {@code dev.carabiner}, {@code values}, {@code base.timing}, {@code protocol},
  * {@code vertx}, {@code ports} and Vert.x.
  *
  * <p>Entry classes: an {@link Acquisition} sends over a {@link LockLink}, and ends with a
