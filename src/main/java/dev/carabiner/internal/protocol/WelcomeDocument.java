@@ -19,6 +19,12 @@ public record WelcomeDocument(
     /** The field that names the member that owns all locks, and its feature. It is absent while they are spread. */
     public static final String OWNER = "owner";
 
+    /** The field with the URLs of the other members, and the event that has this field after a change. */
+    public static final String MEMBERS = "members";
+
+    /** A client that wants that event offers this as a further subprotocol. */
+    public static final String MEMBERS_SUBPROTOCOL = "carabiner.members";
+
     /** The features that older releases lack. A client uses one only if it is announced. */
     public static final List<String> FEATURES = List.of(
             Op.LOCK_RENEW_ALL.label(),
@@ -58,6 +64,6 @@ public record WelcomeDocument(
                                 .put("min", bounds.ttlMin().toMillis())
                                 .put("max", bounds.ttlMax().toMillis()))
                 .put("wait", new JsonObject().put("max", bounds.waitMax().toMillis()))
-                .put("members", new JsonArray(others));
+                .put(MEMBERS, new JsonArray(others));
     }
 }

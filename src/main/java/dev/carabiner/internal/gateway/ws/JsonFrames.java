@@ -7,10 +7,12 @@ import dev.carabiner.internal.gateway.JsonText;
 import dev.carabiner.internal.protocol.LeavingEvent;
 import dev.carabiner.internal.protocol.PlainJson;
 import dev.carabiner.internal.protocol.RequestFrame;
+import dev.carabiner.internal.protocol.WelcomeDocument;
 import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The subprotocol of the WebSocket gateway: each message is one JSON object, and a response carries
@@ -20,17 +22,20 @@ public final class JsonFrames implements Subprotocol {
     /** A client that offers this subprotocol gets the events hello, welcome and ping. */
     private static final String NAME = "carabiner.v1";
 
-    private final Optional<JsonObject> hello;
-    private final boolean announcesLeaving;
+    private static final Set<String> KNOWN =
+            Set.of(NAME, LeavingEvent.SUBPROTOCOL, WelcomeDocument.MEMBERS_SUBPROTOCOL);
 
-    private JsonFrames(Optional<JsonObject> hello, boolean announcesLeaving) {
-        this.announcesLeaving = announcesLeaving;
+    private final Optional<JsonObject> hello;
+    private final List<String> offered;
+
+    private JsonFrames(Optional<JsonObject> hello, List<String> offered) {
+        this.offered = offered;
         this.hello = hello;
     }
 
     /** Returns the form for a client that offered no subprotocol, without those events. */
     public static JsonFrames plain() {
-        return new JsonFrames(Optional.empty(), false);
+        return new JsonFrames(Optional.empty(), List.of());
     }
 
     /**
@@ -42,13 +47,15 @@ public final class JsonFrames implements Subprotocol {
         List<String> names = offered.stream()
                 .flatMap(header -> Arrays.stream(header.split(",", -1)))
                 .map(String::strip)
+                .filter(KNOWN::contains)
+                .distinct()
                 .toList();
         return names.contains(NAME)
                 ? new JsonFrames(
                         Optional.of(new JsonObject()
                                 .put("frame", limits.maxFrame())
                                 .put("ping", limits.times().ping().toMillis())),
-                        names.contains(LeavingEvent.SUBPROTOCOL))
+                        names)
                 : plain();
     }
 
@@ -59,7 +66,12 @@ public final class JsonFrames implements Subprotocol {
 
     @Override
     public boolean announcesLeaving() {
-        return announcesLeaving;
+        return offered.contains(LeavingEvent.SUBPROTOCOL);
+    }
+
+    @Override
+    public boolean announcesMembers() {
+        return offered.contains(WelcomeDocument.MEMBERS_SUBPROTOCOL);
     }
 
     @Override

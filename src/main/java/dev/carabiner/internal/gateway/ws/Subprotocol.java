@@ -80,4 +80,9 @@ interface Subprotocol {
     default boolean announcesLeaving() {
         return false;
     }
+
+    /** Whether the client has asked for the event {@code members}. */
+    default boolean announcesMembers() {
+        return false;
+    }
 }

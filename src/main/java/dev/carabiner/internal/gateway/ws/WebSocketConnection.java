@@ -76,6 +76,7 @@ final class WebSocketConnection {
     private final PeerSilence silence;
     private final AwaitedReplies replies = new AwaitedReplies();
 
+    private final MemberUpdates memberUpdates;
     private boolean welcomed;
     private boolean broken;
     /**
@@ -118,6 +119,7 @@ final class WebSocketConnection {
                 intake::onRoom,
                 () -> Contexts.emit(context, this, WebSocketConnection::evict));
         this.principal = principal;
+        this.memberUpdates = new MemberUpdates(times.ping(), principal::welcome, this::sendEvent);
         principal.start((event, data) -> limits.events().pass(context, event, () -> sendEvent(event, data)));
         Channels.joinWrites(channel);
         socket.frameHandler(this::onFrame);
@@ -134,7 +136,12 @@ final class WebSocketConnection {
         principal.welcome().ifPresent(welcomeData -> {
             welcomed = true;
             welcomeData
-                    .onSuccess(data -> sendEvent("welcome", data))
+                    .onSuccess(data -> {
+                        sendEvent("welcome", data);
+                        if (subprotocol.announcesMembers()) {
+                            memberUpdates.startFrom(data, System.nanoTime());
+                        }
+                    })
                     .onFailure(notYet -> welcomed = false); // This member is still joining; tick() retries.
         });
     }
@@ -176,8 +183,9 @@ final class WebSocketConnection {
                 // minute. This event wakes the page.
                 sendEvent("ping", new JsonObject());
             }
-        } else {
+        } else if (!stopping) {
             welcome();
+            memberUpdates.tick(nowNanos);
         }
     }
 

@@ -199,6 +199,19 @@ channels:
           properties:
             event: {const: ping}
             data: {type: object, additionalProperties: true}
+      members:
+        summary: The other members have changed. Sent only to a client that has also offered the subprotocol `carabiner.members`
+        payload:
+          type: object
+          required: [event, data]
+          properties:
+            event: {const: members}
+            data:
+              type: object
+              additionalProperties: true
+              required: [members]
+              properties:
+                members: {type: array, description: The URLs of the other members., items: {type: string}}
       leaving:
         summary: The member stops. Sent only to a client that has also offered the subprotocol `carabiner.leaving`
         payload:
@@ -294,6 +307,7 @@ operations:
       - {$ref: '#/channels/socket/messages/hello'}
       - {$ref: '#/channels/socket/messages/welcome'}
       - {$ref: '#/channels/socket/messages/ping.event'}
+      - {$ref: '#/channels/socket/messages/members'}
       - {$ref: '#/channels/socket/messages/leaving'}
       - {$ref: '#/channels/socket/messages/lock.lost'}
       - {$ref: '#/channels/socket/messages/lock.changed'}
