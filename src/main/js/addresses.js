@@ -64,6 +64,11 @@ export class Addresses {
     return this.#all.length > 1;
   }
 
+  /** Whether the first round has a further address. Later dials do not overlap, which would add load to slow members. */
+  get hasUntried() {
+    return this.#tried + 1 < this.#all.length;
+  }
+
   get #all() {
     return [...this.#own, ...this.#learned];
   }
@@ -78,11 +83,16 @@ export class Addresses {
       const secure = this.#own.some(url => url.startsWith('wss:'));
       this.#learned = urls.map(socketUrl)
         .filter(url => !this.#own.includes(url) && (!secure || url.startsWith('wss:')));
-      if (!this.#all.includes(here)) {
-        this.#learned.push(here);
-      }
-      this.#at = this.#all.indexOf(here);
+      this.moveTo(here);
     }
+  }
+
+  /** @param {string} url of the socket that the client uses now */
+  moveTo(url) {
+    if (!this.#all.includes(url)) {
+      this.#learned.push(url);
+    }
+    this.#at = this.#all.indexOf(url);
   }
 
   /** Forgets the present address. Returns whether there are others. */

@@ -1,6 +1,7 @@
 /** The connection to the members, over one WebSocket after another. */
 
 import { badRequest, CarabinerError, unavailable } from './base.js';
+import { SlowDials } from './dials.js';
 import { AT_MOST_ONCE, DrainingCalls } from './draining.js';
 import { FailoverPolicy, RENEW_TIMEOUT } from './failover.js';
 import { exactly, parseWithBigInts, unmarkNumbers } from './json.js';
@@ -10,6 +11,8 @@ import { SendWindow } from './window.js';
 const SUBPROTOCOL = 'carabiner.v1';
 /** Offered beside it, to get the event `leaving`. */
 const LEAVING_SUBPROTOCOL = 'carabiner.leaving';
+/** The same, for the event `members`. */
+const MEMBERS_SUBPROTOCOL = 'carabiner.members';
 /** A member that leaves closes its socket before this time, unless its host has failed. */
 const DRAIN_TIMEOUT = 15_000;
 
@@ -61,6 +64,7 @@ export class Link {
   /** @type {number | null} When the connection was lost, or the first attempt at one failed; null while it is up. */
   #downAt = null;
   #hurriedAt = -Infinity;
+  #slowDials;
   #left = null;
   #nextId = 1;
   #calls = new Map();
@@ -98,6 +102,7 @@ export class Link {
     this.#alarms = alarms;
     this.#user = user;
     this.#addresses = addresses;
+    this.#slowDials = new SlowDials(alarms, closeEarly);
     this.#connect();
     this.#watch();
   }
@@ -221,7 +226,7 @@ export class Link {
     const WebSocket = this.#options.WebSocket ?? globalThis.WebSocket;
     let socket;
     try {
-      socket = new WebSocket(this.#addresses.current, [SUBPROTOCOL, LEAVING_SUBPROTOCOL]);
+      socket = new WebSocket(this.#addresses.current, [SUBPROTOCOL, LEAVING_SUBPROTOCOL, MEMBERS_SUBPROTOCOL]);
     } catch (refused) {
       // The rules of the page forbid this address, and will not change.
       const failure = unavailable(`${this.#addresses.current}: ${refused.message}`);
@@ -239,6 +244,30 @@ export class Link {
     // Node 22 fires no close after a failed connect. Where one follows, it comes first, and its code counts.
     socket.onerror = () => this.#alarms.after(0, () => this.#closed(socket, 1006, 'the connection failed'));
     this.#limitWelcome();
+    if (this.#addresses.hasUntried) {
+      this.#slowDials.takeIfSlow(socket, this.#addresses.current, CONNECT_TIMEOUT, () => {
+        this.#addresses.moveOn(false, false);
+        this.#connect();
+      });
+    }
+  }
+
+  /** @param {WebSocket} socket has brought a message. Of overlapping dials, the first that does so wins */
+  #endDialing(socket) {
+    const url = this.#slowDials.remove(socket);
+    if (url !== undefined) {
+      const overtaken = this.#socket;
+      this.#socket = socket;
+      this.#addresses.moveTo(url);
+      this.#cancelPause();
+      this.#limitWelcome();
+      if (overtaken) {
+        closeEarly(overtaken);
+      }
+    }
+    if (socket === this.#socket) {
+      this.#slowDials.closeAll();
+    }
   }
 
   #limitWelcome() {
@@ -248,6 +277,9 @@ export class Link {
   }
 
   #hear(socket, text) {
+    if (!this.#up) {
+      this.#endDialing(socket);
+    }
     if (socket !== this.#socket) {
       return;
     }
@@ -276,6 +308,8 @@ export class Link {
       }
     } else if (name === 'welcome') {
       this.#welcomed(data);
+    } else if (name === 'members') {
+      this.#addresses.learn(data.members ?? []);
     } else if (name === 'leaving' && Array.isArray(data.begun)) {
       this.#drain(this.#socket, new Set(data.begun));
     } else if (name !== 'ping') {
@@ -524,6 +558,7 @@ export class Link {
     if (socket !== this.#socket) {
       return;
     }
+    this.#slowDials.cancelTaking();
     const wasUp = this.#up;
     const why = unavailable(`the connection to ${this.#addresses.current} has ended: ${reason || `code ${code}`}`);
     this.#socket = null;
@@ -679,6 +714,7 @@ export class Link {
       return;
     }
     this.#ended = failure;
+    this.#slowDials.closeAll();
     this.#up = false;
     this.#window = null;
     this.#cancelTimeout();

@@ -104,6 +104,8 @@ export class Members {
   accepts = true;
   /** The hosts that refuse connections as Node 22 reports it: with `error`, and no `close`. */
   dead = [];
+  /** How long the handshake takes, by host. */
+  delays = {};
 
   /** The class to give to the client. */
   get WebSocket() {
@@ -117,6 +119,8 @@ export class Members {
         members.sockets.push(this);
         if (members.dead.includes(new URL(url).hostname)) {
           queueMicrotask(() => this.onerror?.({}));
+        } else if (new URL(url).hostname in members.delays) {
+          setTimeout(() => this.readyState === 0 && this.#open(), members.delays[new URL(url).hostname]);
         } else {
           queueMicrotask(() => (members.accepts ? this.#open() : this.end(1006)));
         }

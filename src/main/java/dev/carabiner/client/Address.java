@@ -2,6 +2,7 @@ package dev.carabiner.client;
 
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
@@ -65,6 +66,10 @@ record Address(String host, int port, boolean tls, String path) {
                 port,
                 tls,
                 gateway(URI.create(uri.toASCIIString()).getRawPath())); // Requests take ASCII only.
+    }
+
+    static List<Address> allOf(ClientOptions options) {
+        return options.addresses().stream().map(Address::parse).toList();
     }
 
     private static Optional<Boolean> tls(URI uri) {

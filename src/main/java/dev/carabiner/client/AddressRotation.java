@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
@@ -25,7 +26,11 @@ final class AddressRotation {
     /** The longest pause of all. */
     static final Duration MAX_DELAY = Duration.ofSeconds(5);
 
+    /** How long a dial runs alone, as in Happy Eyeballs (RFC 8305). */
+    private static final Duration OVERLAP_DELAY = Duration.ofMillis(250);
+
     private final RandomGenerator random;
+    private final Duration overlapDelay;
     /** How many addresses the user has named. They stay first among the addresses. */
     private final int givenCount;
 
@@ -44,6 +49,11 @@ final class AddressRotation {
     }
 
     AddressRotation(List<Address> addresses, RandomGenerator random) {
+        this(addresses, random, OVERLAP_DELAY);
+    }
+
+    AddressRotation(List<Address> addresses, RandomGenerator random, Duration overlapDelay) {
+        this.overlapDelay = overlapDelay;
         this.addresses = List.copyOf(addresses);
         this.random = random;
         this.givenCount = addresses.size();
@@ -78,6 +88,14 @@ final class AddressRotation {
         host.last = candidates.get(random.nextInt(candidates.size()));
         host.tried.add(host.last);
         return host.last;
+    }
+
+    /**
+     * Returns when to dial the next address beside the current one. Empty at the end of the first
+     * round: slow members then get no further load, and one that the client has just left cannot win.
+     */
+    Optional<Duration> overlapDelay() {
+        return moves + 1 < triesPerRound() ? Optional.of(overlapDelay) : Optional.empty();
     }
 
     /** Records that the client has moved to this address, out of the usual order. */

@@ -64,6 +64,16 @@ public final class BlockingClient implements AutoCloseable {
         return connect(own -> CarabinerClient.connect(own, options, credential));
     }
 
+    /**
+     * Connects {@linkplain ClientOptions#connectingInBackground in the background}, and keeps trying
+     * until {@link #close}, even if all members refuse the credential. For a client that lives as
+     * long as its application: members may get its token later.
+     */
+    public static BlockingClient connectUntilClosed(ClientOptions options) {
+        ClientOptions inBackground = options.connectingInBackground();
+        return connect(own -> CarabinerClient.connect(own, inBackground, Credentials.neverGivenUp(inBackground)));
+    }
+
     private static BlockingClient connect(Function<Vertx, Future<CarabinerClient>> connecting) {
         BlockedThreads.requireMayBlock("CarabinerClient.connect");
         LibraryVersions.require();

@@ -108,7 +108,7 @@ public final class CarabinerClient {
         return connect(vertx, options, new Credentials(options, Optional.of(credential)));
     }
 
-    private static Future<CarabinerClient> connect(Vertx vertx, ClientOptions options, Credentials credentials) {
+    static Future<CarabinerClient> connect(Vertx vertx, ClientOptions options, Credentials credentials) {
         Optional<String> unusable = LibraryVersions.unusable();
         if (unusable.isPresent()) {
             return Future.failedFuture(new IllegalStateException(unusable.get()));

@@ -41,7 +41,8 @@ import javax.net.ssl.TrustManagerFactory;
  *     default limit of members ({@code limits.frame})
  * @param trust which certificates to accept from {@code wss} and {@code https} addresses, such as
  *     {@code new PemTrustOptions().addCertPath("ca.pem")}; default: those that the JVM trusts. The
- *     client always checks the host name against the certificate.
+ *     client always checks the host name against the certificate. It reads files again for each
+ *     handshake, also those of {@code certificate}.
  * @param certificate the client certificate for members that require one
  *     ({@code http.tls.clientCa}); default: none
  * @param discovering whether the client also tries the members that its member names; see
@@ -225,9 +226,8 @@ public record ClientOptions(
     }
 
     /**
-     * The same options, also trying the members that a member names when the client connects to it,
-     * up to 64. Use this only if the client can reach the members directly, not just through a
-     * proxy.
+     * The same options, also trying the members that its member names, up to 64. Use this only if
+     * the client can reach the members directly, not just through a proxy.
      *
      * <p>The client ignores a member without TLS if any of {@link #addresses} has TLS, or if its
      * credential would leave this host in clear text although all of them are on loopback. It

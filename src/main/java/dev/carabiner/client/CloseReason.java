@@ -4,6 +4,7 @@ import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.base.text.OwnJson;
 import dev.carabiner.internal.protocol.BadRequests;
+import io.netty.handler.codec.http.websocketx.WebSocketHandshakeException;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.UpgradeRejectedException;
 import io.vertx.core.json.JsonObject;
@@ -48,6 +49,19 @@ record CloseReason(int code, String text) {
         // If a certificate was not accepted, only the innermost cause says what was wrong with it.
         return broken(
                 cause instanceof SSLException ? outcome + ": " + BadRequests.printable(innermost(cause, 10)) : outcome);
+    }
+
+    /**
+     * The same, over TLS. In TLS 1.3, a member refuses a client certificate after the client has
+     * finished its part. Vert.x does not pass that alert on, and reports only the closed connection.
+     */
+    static CloseReason ofTls(Throwable cause) {
+        CloseReason plain = of(cause);
+        return cause instanceof WebSocketHandshakeException && plain.text.contains("closed")
+                ? broken(
+                        plain.text
+                                + "; a member does that if the client certificate is missing, has expired, or is from another CA")
+                : plain;
     }
 
     private static String innermost(Throwable thrown, int depth) {

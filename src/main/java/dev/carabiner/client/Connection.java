@@ -49,6 +49,7 @@ final class Connection implements MemberSocket.Listener {
     private final AddressRotation rotation;
     private final User user;
     private final SocketClients sockets;
+    private final SlowDials slowDials;
     private final Discovery discovery;
     private final CredentialRefusals refusals = new CredentialRefusals();
 
@@ -140,8 +141,8 @@ final class Connection implements MemberSocket.Listener {
         this.user = user;
         this.awaited = !options.connecting().isZero();
         this.sockets = new SocketClients(vertx, ticker, options);
-        this.discovery =
-                new Discovery(options.addresses().stream().map(Address::parse).toList());
+        this.slowDials = new SlowDials(timers);
+        this.discovery = new Discovery(Address.allOf(options));
         connect();
     }
 
@@ -189,13 +190,21 @@ final class Connection implements MemberSocket.Listener {
         HostNames.resolveAll(vertx.getOrCreateContext(), address.host())
                 .onSuccess(resolved -> {
                     if (isCurrent(socket)) {
-                        guarded(() -> socket.connect(
-                                rotation.choose(resolved),
-                                currentOptions,
-                                offersSubprotocol ? Discovery.OFFERED : List.of()));
+                        guarded(() -> dial(socket, rotation.choose(resolved)));
                     }
                 })
                 .onFailure(unknown -> ended(socket, CloseReason.of(unknown)));
+    }
+
+    private void dial(MemberSocket socket, String ip) {
+        socket.connect(ip, currentOptions, offersSubprotocol ? Discovery.offered(options) : List.of());
+        rotation.overlapDelay()
+                .filter(delay -> isCurrent(socket))
+                .ifPresent(delay -> slowDials.takeAfter(delay, socket, () -> {
+                    current = Optional.empty();
+                    Duration unused = rotation.moveOn(false); // The delay was the pause.
+                    connect();
+                }));
     }
 
     boolean isUp() {
@@ -245,12 +254,24 @@ final class Connection implements MemberSocket.Listener {
 
     @Override
     public void opened(MemberSocket fresh) {
+        if (slowDials.remove(fresh)) {
+            retryTimer.ifPresent(Timers.Timer::cancel);
+            retryTimer = Optional.empty();
+            switchTo(fresh);
+        }
+        slowDials.cutAll();
         // Otherwise the member gets no call until its welcome has shown which cluster it is in.
         if (isCurrent(fresh)
                 && discovery.isGiven(fresh.address())
                 && user.owner().isEmpty()) {
             use(fresh);
         }
+    }
+
+    private void switchTo(MemberSocket socket) {
+        current.ifPresent(MemberSocket::cut);
+        current = Optional.of(socket);
+        rotation.moveTo(socket.address(), socket.ip());
     }
 
     private void use(MemberSocket fresh) {
@@ -310,6 +331,10 @@ final class Connection implements MemberSocket.Listener {
             }
         } else if (message instanceof ServerMessage.Event event && event.name().equals(LeavingEvent.NAME)) {
             LeavingEvent.parse(event.data()).ifPresent(leaving -> drain(from, leaving));
+        } else if (message instanceof ServerMessage.Event event && event.name().equals(WelcomeDocument.MEMBERS)) {
+            if (up && options.discovering()) {
+                rotation.replace(discovery.addresses(from.address(), event.data(), credentials.exist()));
+            }
         } else if (message.respondsTo(HealthProbe.ID)) {
             if (failover.onProbeResponse(message)) {
                 onResponse(true);
@@ -367,6 +392,8 @@ final class Connection implements MemberSocket.Listener {
     public void ended(MemberSocket gone, CloseReason closeReason) {
         if (isCurrent(gone)) {
             moveOn(gone, closeReason);
+        } else if (slowDials.remove(gone)) {
+            lastCloseReason = Optional.of(closeReason);
         }
     }
 
@@ -376,6 +403,7 @@ final class Connection implements MemberSocket.Listener {
 
     private void moveOn(MemberSocket gone, CloseReason closeReason) {
         boolean wasUp = up;
+        slowDials.cancelTaking();
         endSearch();
         lastWelcome = JsonObject.of();
         greeted = false;
@@ -433,15 +461,15 @@ final class Connection implements MemberSocket.Listener {
         if (awaited) {
             return refusal.isPresent();
         }
+        boolean keepsTrying = user.owner().isPresent() || credentials.areNeverGivenUp();
         if (refusal.isPresent() && !refusals.areOngoing()) {
             LOG.log(
                     Level.WARNING,
                     "{0}; the client keeps trying{1}",
                     refusal.get().getMessage(),
-                    user.owner().isPresent() ? "" : " for a minute");
+                    keepsTrying ? "" : " for a minute");
         }
-        return refusals.givesUpAfter(refusal.isPresent(), rotation.triesPerRound(), ticker.nanoTime())
-                && user.owner().isEmpty();
+        return refusals.givesUpAfter(refusal.isPresent(), rotation.triesPerRound(), ticker.nanoTime()) && !keepsTrying;
     }
 
     private boolean canTryAnotherCredential(OperationFailure refusal) {
@@ -494,9 +522,7 @@ final class Connection implements MemberSocket.Listener {
      */
     void moveToOwner() {
         search.ifPresent(ended -> ended.take((socket, greetings) -> {
-            current.ifPresent(MemberSocket::cut);
-            current = Optional.of(socket);
-            rotation.moveTo(socket.address(), socket.ip());
+            switchTo(socket);
             socket.reportTo(this);
             greetings.forEach(text -> onMessage(socket, text));
             use(socket);
@@ -519,6 +545,7 @@ final class Connection implements MemberSocket.Listener {
     /** Checks whether the member is silent; called periodically. */
     void tick(long nowNanos) {
         search.ifPresent(running -> running.tick(nowNanos));
+        slowDials.cutIf(socket -> isSlowToOpen(socket, nowNanos));
         if (current.filter(socket -> up ? socket.isSilentAt(nowNanos) : isSlowToOpen(socket, nowNanos))
                 .isPresent()) {
             boolean isJoining = !up && greeted && !isWelcomed();
@@ -538,6 +565,7 @@ final class Connection implements MemberSocket.Listener {
     /** Closes the connection for good. Completes when the socket is closed, or after a second. */
     Future<Void> close() {
         endSearch();
+        slowDials.cutAll();
         retryTimer.ifPresent(Timers.Timer::cancel);
         cutAbandoned();
         up = false;

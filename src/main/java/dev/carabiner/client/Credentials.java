@@ -10,9 +10,20 @@ import java.util.function.Supplier;
 final class Credentials {
     private final ClientOptions options;
     private final Optional<Supplier<String>> source;
+    private final boolean neverGivenUp;
     private ClientOptions lastSent;
 
+    /** The credential of the options, for a client that does not end however long members refuse it. */
+    static Credentials neverGivenUp(ClientOptions options) {
+        return new Credentials(options, Optional.empty(), true);
+    }
+
     Credentials(ClientOptions options, Optional<Supplier<String>> source) {
+        this(options, source, false);
+    }
+
+    private Credentials(ClientOptions options, Optional<Supplier<String>> source, boolean neverGivenUp) {
+        this.neverGivenUp = neverGivenUp;
         this.options = options;
         this.source = source;
         this.lastSent = options;
@@ -26,6 +37,10 @@ final class Credentials {
     ClientOptions next() {
         lastSent = current();
         return lastSent;
+    }
+
+    boolean areNeverGivenUp() {
+        return neverGivenUp;
     }
 
     /** Whether handshakes carry a credential. */

@@ -1,6 +1,7 @@
 package dev.carabiner.client;
 
 import dev.carabiner.internal.protocol.LeavingEvent;
+import dev.carabiner.internal.protocol.WelcomeDocument;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -16,9 +17,6 @@ final class Discovery {
     /** A member sends {@link #WELCOME} to a client that offers this subprotocol. */
     static final String SUBPROTOCOL = "carabiner.v1";
 
-    /** The subprotocols that a handshake offers. */
-    static final List<String> OFFERED = List.of(SUBPROTOCOL, LeavingEvent.SUBPROTOCOL);
-
     static final String WELCOME = "welcome";
     /** The events that come with the subprotocol. They are not meant for the user's listeners. */
     static final Set<String> EVENTS = Set.of("hello", WELCOME, "ping");
@@ -31,6 +29,13 @@ final class Discovery {
     /** @param given the addresses that the user has named */
     Discovery(List<Address> given) {
         this.given = List.copyOf(given);
+    }
+
+    /** The subprotocols that a handshake offers. */
+    static List<String> offered(ClientOptions options) {
+        return options.discovering()
+                ? List.of(SUBPROTOCOL, LeavingEvent.SUBPROTOCOL, WelcomeDocument.MEMBERS_SUBPROTOCOL)
+                : List.of(SUBPROTOCOL, LeavingEvent.SUBPROTOCOL);
     }
 
     boolean isGiven(Address address) {

@@ -169,7 +169,7 @@ final class MemberSocket {
                 // The code below reports the cause.
             }
         }
-        end(CloseReason.of(cause));
+        end(address.tls() ? CloseReason.ofTls(cause) : CloseReason.of(cause));
     }
 
     private void onClosed() {

@@ -49,8 +49,7 @@ final class OwnerSearch implements MemberSocket.Listener {
         this.options = options;
         this.currentWelcome = currentWelcome;
         this.onFound = onFound;
-        this.addresses = new ArrayDeque<>(
-                options.addresses().stream().map(Address::parse).toList());
+        this.addresses = new ArrayDeque<>(Address.allOf(options));
         next();
     }
 
@@ -74,7 +73,7 @@ final class OwnerSearch implements MemberSocket.Listener {
         opened++;
         MemberSocket socket = sockets.begin(address, this);
         spare = Optional.of(socket);
-        socket.connect(ip, options, Discovery.OFFERED);
+        socket.connect(ip, options, Discovery.offered(options));
     }
 
     @Override

@@ -93,11 +93,21 @@ final class ReconnectingSocket {
     /** Written on the context of the link, read from any thread. */
     private volatile Optional<Address> member = Optional.empty();
 
+    /** For tests, which need a fixed order of members: this link dials one address at a time. */
     ReconnectingSocket(Vertx vertx, ClientOptions options, RandomGenerator random) {
-        this(LinkLoop.of(vertx), options, new Credentials(options, Optional.empty()), random);
+        this(
+                LinkLoop.of(vertx),
+                options,
+                new Credentials(options, Optional.empty()),
+                new AddressRotation(Address.allOf(options), random, Duration.ofDays(1)));
     }
 
     ReconnectingSocket(LinkLoop loop, ClientOptions options, Credentials credentials, RandomGenerator random) {
+        this(loop, options, credentials, new AddressRotation(Address.allOf(options), random));
+    }
+
+    private ReconnectingSocket(
+            LinkLoop loop, ClientOptions options, Credentials credentials, AddressRotation rotation) {
         this.vertx = loop.vertx();
         this.context = loop.context();
         this.ticker = loop.ticker();
@@ -111,8 +121,7 @@ final class ReconnectingSocket {
                 vertx,
                 (op, args, outcome) -> admit(new Request(op, args, ticker.nanoTime(), outcome), false),
                 this::dispatch);
-        this.rotation = new AddressRotation(
-                options.addresses().stream().map(Address::parse).toList(), random);
+        this.rotation = rotation;
     }
 
     /**

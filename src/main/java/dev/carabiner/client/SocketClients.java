@@ -1,13 +1,16 @@
 package dev.carabiner.client;
 
 import dev.carabiner.internal.ports.Ticker;
+import dev.carabiner.internal.vertx.RereadTls;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.WebSocketClient;
 import io.vertx.core.http.WebSocketClientOptions;
+import io.vertx.core.net.ClientSSLOptions;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The WebSocket clients of a connection: one for each host, because a {@link NamedTlsEngine} serves
@@ -20,6 +23,8 @@ final class SocketClients {
     private final Vertx vertx;
     private final Ticker ticker;
     private final ClientOptions options;
+    private final Optional<RereadTls.Trust> trust;
+    private final Optional<RereadTls.Identity> identity;
     /** The least recently used comes first. Vert.x closes a client that is no longer referenced. */
     private final Map<String, WebSocketClient> byHost = new LinkedHashMap<>(16, 0.75f, true);
 
@@ -27,11 +32,21 @@ final class SocketClients {
         this.vertx = vertx;
         this.ticker = ticker;
         this.options = options;
+        // A copy has the paths of its original, but not the contents of those files.
+        this.trust = options.trust().map(given -> RereadTls.trust(given::copy));
+        this.identity = options.certificate().map(given -> RereadTls.identity(given::copy));
     }
 
     /** Creates a socket, whose handshake timeout starts now. */
     MemberSocket begin(Address address, MemberSocket.Listener listener) {
-        return MemberSocket.begin(of(address), address, options, ticker, listener);
+        WebSocketClient client = of(address);
+        if (address.tls()) {
+            ClientSSLOptions tls = new ClientSSLOptions().setHostnameVerificationAlgorithm("HTTPS");
+            trust.map(RereadTls.Trust::uncached).ifPresent(tls::setTrustOptions);
+            identity.map(RereadTls.Identity::uncached).ifPresent(tls::setKeyCertOptions);
+            var unused = client.updateSSLOptions(tls); // Only stores them, for the next handshake.
+        }
+        return MemberSocket.begin(client, address, options, ticker, listener);
     }
 
     private WebSocketClient of(Address address) {

@@ -6,6 +6,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -148,5 +149,17 @@ final class AddressRotationTest {
         moved.restartRounds();
 
         assertThat(moved.choose(ips)).isEqualTo("127.0.0.1");
+    }
+
+    @Test
+    void overlapDelay_isAQuarterOfASecond_untilTheLastAddressOfTheFirstRound() {
+        AddressRotation three =
+                new AddressRotation(Address.allOf(ClientOptions.of("ws://a", "ws://b", "ws://c")), () -> 0L);
+
+        for (int moves = 0; moves < 7; moves++) {
+            assertThat(three.overlapDelay())
+                    .isEqualTo(moves < 2 ? Optional.of(Duration.ofMillis(250)) : Optional.empty());
+            Duration unused = three.moveOn(false);
+        }
     }
 }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs a connection on manual time. Only its sockets are real. */
 @ExtendWith(VertxExtension.class)
@@ -118,13 +118,15 @@ final class ConnectionTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void refusedCredential_endsAClientAfterAMinute_unlessItHasAnOwner(boolean owned, Vertx vertx) {
+    @CsvSource({"false, false", "true, false", "false, true"})
+    void refusedCredential_endsAClientAfterAMinute_unlessItHasAnOwnerOrNeverGivesUp(
+            boolean owned, boolean neverGivesUp, Vertx vertx) {
         FakeMember member = new FakeMember(vertx);
         member.refuse(401);
         ClientOptions options =
                 ClientOptions.of(member.url()).withCredential("wrong").connectingInBackground();
         var rotation = new AddressRotation(List.of(Address.parse(URI.create(member.url()))), () -> 0L);
+        var credentials = neverGivesUp ? Credentials.neverGivenUp(options) : new Credentials(options, Optional.empty());
         AtomicBoolean ended = new AtomicBoolean();
         Connection.User user = new AwaitingUser() {
             @Override
@@ -137,15 +139,14 @@ final class ConnectionTest {
                 ended.set(true);
             }
         };
-        onContext(() -> connection =
-                new Connection(vertx, time, time, options, new Credentials(options, Optional.empty()), rotation, user));
+        onContext(() -> connection = new Connection(vertx, time, time, options, credentials, rotation, user));
 
         TestCluster.awaitUntil("the end, or five minutes of tries", () -> {
             onContext(() -> time.passMillis(30_000));
             return ended.get() || member.handshakes() > 10;
         });
 
-        assertThat(ended.get()).isEqualTo(!owned);
+        assertThat(ended.get()).isEqualTo(!owned && !neverGivesUp);
     }
 
     private static final class ApprovingOwner implements ClientOwner {

@@ -1,6 +1,9 @@
 package dev.carabiner.client;
 
 import dev.carabiner.cluster.TestCluster;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
@@ -9,6 +12,7 @@ import io.vertx.core.http.ServerWebSocketHandshake;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
@@ -25,6 +29,7 @@ final class FakeMember {
     private final List<Short> closes = new CopyOnWriteArrayList<>();
     private final AtomicInteger handshakes = new AtomicInteger();
     private volatile int refusal;
+    private volatile Optional<Future<Void>> admission = Optional.empty();
     private volatile Consumer<ServerWebSocket> greeting = socket -> {};
     private volatile BiConsumer<ServerWebSocket, JsonObject> answering = (socket, request) -> {};
 
@@ -47,6 +52,12 @@ final class FakeMember {
         handshakes.incrementAndGet();
         if (refusal != 0) {
             handshake.reject(refusal).onFailure(gone -> {});
+        } else if (admission.isPresent()) {
+            Context loop = Vertx.currentContext();
+            admission
+                    .get()
+                    .onComplete(admitted ->
+                            loop.runOnContext(now -> handshake.accept().onFailure(gone -> {})));
         } else {
             handshake.accept().onFailure(gone -> {});
         }
@@ -75,6 +86,17 @@ final class FakeMember {
     /** Answers each handshake with this HTTP status. */
     void refuse(int status) {
         refusal = status;
+    }
+
+    /** Answers no handshake until the returned task has run. */
+    Runnable holdHandshakes() {
+        Promise<Void> admitted = Promise.promise();
+        admission = Optional.of(admitted.future());
+        return admitted::complete;
+    }
+
+    void stop() {
+        TestCluster.await(server.close());
     }
 
     /** Sets what happens to each new socket. */

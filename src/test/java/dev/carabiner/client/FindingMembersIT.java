@@ -198,6 +198,22 @@ final class FindingMembersIT {
     }
 
     @Test
+    void discovery_reachesAMemberThatJoinedAfterTheWelcome() {
+        FakeMember given = welcoming("shop");
+        FakeMember later = welcoming("shop");
+        ReconnectingSocket link = opened(options(given.url()).discoveringMembers());
+        assertThat(TestCluster.await(link.call("lock.get", LOCK))).isEqualTo(LOCK);
+
+        FakeMember.say(
+                given.sockets().get(0),
+                JsonObject.of("event", "members", "data", JsonObject.of("members", JsonArray.of(later.url()))));
+        retire(given, link);
+
+        assertThat(TestCluster.await(link.call("lock.get", LOCK))).isEqualTo(LOCK);
+        assertThat(later.asked()).hasSize(1);
+    }
+
+    @Test
     void discovery_byDefault_isOff() {
         FakeMember other = welcoming("shop");
         FakeMember given = welcoming("shop", other);

@@ -2,6 +2,8 @@ package dev.carabiner.internal.remote;
 
 import dev.carabiner.client.ClientOptions;
 import dev.carabiner.config.RemoteOptions;
+import dev.carabiner.config.TlsIdentity;
+import dev.carabiner.internal.vertx.RereadTls;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
@@ -17,15 +19,25 @@ public record RemoteSettings(ClientOptions client, String prefix) {
         ClientOptions plain = addresses(options).connectingInBackground();
         ClientOptions authenticated =
                 options.credential().map(plain::withCredential).orElse(plain);
-        ClientOptions trusting = options.readAuthorities()
-                .map(pem -> authenticated.trusting(new PemTrustOptions().addCertValue(Buffer.buffer(pem))))
-                .orElse(authenticated);
-        ClientOptions complete = options.readIdentity()
-                .map(own -> trusting.withCertificate(new PemKeyCertOptions()
-                        .addCertValue(Buffer.buffer(own.certificatePem()))
-                        .addKeyValue(Buffer.buffer(own.keyPem()))))
-                .orElse(trusting);
+        ClientOptions trusting = options.readAuthorities().isEmpty()
+                ? authenticated
+                : authenticated.trusting(RereadTls.trust(() -> readTrust(options)));
+        ClientOptions complete = options.readIdentity().isEmpty()
+                ? trusting
+                : trusting.withCertificate(RereadTls.identity(() -> readIdentity(options)));
         return new RemoteSettings(complete, options.prefix());
+    }
+
+    private static PemTrustOptions readTrust(RemoteOptions options) {
+        return new PemTrustOptions()
+                .addCertValue(Buffer.buffer(options.readAuthorities().orElseThrow()));
+    }
+
+    private static PemKeyCertOptions readIdentity(RemoteOptions options) {
+        TlsIdentity own = options.readIdentity().orElseThrow();
+        return new PemKeyCertOptions()
+                .addCertValue(Buffer.buffer(own.certificatePem()))
+                .addKeyValue(Buffer.buffer(own.keyPem()));
     }
 
     private static ClientOptions addresses(RemoteOptions options) {
