@@ -64,6 +64,8 @@
     <prometheus.version>1.7.0</prometheus.version>
     <shedlock.version>6.10.0</shedlock.version>
     <spring.boot3.version>3.5.16</spring.boot3.version>
+    <!-- The one of that Spring Boot. -->
+    <spring.version>6.2.19</spring.version>
     <spring.boot4.version>4.0.0</spring.boot4.version>
     <junit.version>5.14.4</junit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -323,6 +325,13 @@
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-tx</artifactId>
+      <version>${spring.version}</version>
+      <scope>provided</scope>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
@@ -1606,6 +1615,8 @@
                     <include>dev/carabiner/client/ClientState.java</include>
                     <include>dev/carabiner/micrometer/LockMetrics.java</include>
                     <include>dev/carabiner/shedlock/CarabinerLockProvider.java</include>
+                    <include>dev/carabiner/spring/CurrentLease.java</include>
+                    <include>dev/carabiner/spring/WithLock.java</include>
                   </sourceFileIncludes>
                 </configuration>
               </execution>

@@ -1,5 +1,7 @@
 package dev.carabiner;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.carabiner.build.StartTimeout;
 import dev.carabiner.cluster.TestCluster;
@@ -129,6 +131,12 @@ public final class ConsumerProcess implements AutoCloseable {
                 .matcher(text())
                 .results()
                 .findFirst();
+    }
+
+    /** Writes a line to the application's input. */
+    void tell(String line) throws IOException {
+        process.process().getOutputStream().write((line + "\n").getBytes(UTF_8));
+        process.process().getOutputStream().flush();
     }
 
     /** Sends a signal, such as {@code STOP}. */

@@ -56,9 +56,11 @@ final class DeclaredDependenciesTest {
         Path page = Path.of("src", "site", "markdown", "spring.md");
 
         assertThat(found(SAMPLE, page))
-                .containsExactlyElementsOf(Stream.concat(
+                .containsExactlyElementsOf(Stream.of(
+                                code(CONSUMERS.resolve("with-lock"), "Billing", "BillingMockTest", "BillingNodeTest"),
                                 code(CONSUMERS.resolve("spring"), "Jobs", "Registry"),
                                 code(CONSUMERS.resolve("webflux"), "Orders"))
+                        .flatMap(samples -> samples)
                         .toList());
     }
 

@@ -1,8 +1,10 @@
 /**
- * Lets Spring Boot 3.5 and 4 configure a client. Only Spring loads these classes.
+ * Lets Spring Boot 3.5 and 4 configure a client, and run methods under a lock. Applications use
+ * {@link WithLock} and {@link CurrentLease}; only Spring loads the other classes.
  *
- * <p>May use {@code dev.carabiner}, {@code client}, {@code micrometer}, {@code shedlock} and
- * {@code vertx}. Entry class: {@link CarabinerAutoConfiguration}.
+ * <p>May use {@code dev.carabiner}, {@code client}, {@code micrometer}, {@code shedlock},
+ * {@code holder.blocking}, {@code base.text} and {@code vertx}. Entry classes:
+ * {@link CarabinerAutoConfiguration} and {@link CarabinerLocksAutoConfiguration}.
  */
 @NullMarked
 @CheckReturnValue

@@ -20,13 +20,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A PostgreSQL server of one test, on loopback. Ends the test if the programs are missing. */
-final class Postgres implements AutoCloseable {
+public final class Postgres implements AutoCloseable {
     private static final boolean IS_ROOT = "root".equals(System.getProperty("user.name"));
 
-    final int port = TestCluster.freePorts(1).remove();
+    public final int port = TestCluster.freePorts(1).remove();
     private final ChildProcess server;
 
-    Postgres(Path folder) throws IOException, InterruptedException {
+    public Postgres(Path folder) throws IOException, InterruptedException {
         Platform.assumeSignals();
         Path programs = programs();
         if (IS_ROOT) {
@@ -42,7 +42,7 @@ final class Postgres implements AutoCloseable {
         server.awaitStart("ready to accept connections", TestCluster.TIMEOUT);
     }
 
-    static Pool connect(Vertx vertx, int port) {
+    public static Pool connect(Vertx vertx, int port) {
         return Pool.pool(
                 vertx,
                 SqlConnectOptions.fromUri("postgresql://bank@127.0.0.1:" + port + "/postgres")

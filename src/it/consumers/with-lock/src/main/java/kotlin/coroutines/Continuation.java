@@ -1,0 +1,4 @@
+package kotlin.coroutines;
+
+/** Stands for the last parameter that Kotlin gives a suspending function. */
+public interface Continuation {}

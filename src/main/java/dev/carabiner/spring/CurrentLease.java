@@ -1,0 +1,22 @@
+package dev.carabiner.spring;
+
+import dev.carabiner.BlockingLease;
+
+/** Gives a method with {@link WithLock} its lease, and so its fencing token. */
+public final class CurrentLease {
+    private CurrentLease() {}
+
+    /**
+     * Returns the lease of the innermost annotated method that this thread runs. Do not close it.
+     *
+     * @throws IllegalStateException if there is none, as after a call on {@code this}
+     */
+    public static BlockingLease get() {
+        return LockedCall.ofThisThread()
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException(
+                        "no lease on this thread (expected: a method with @WithLock that another bean has called)"))
+                .lease()
+                .orElseThrow(() -> LockInterceptor.unstubbed("LeasedLock.lease()"));
+    }
+}

@@ -1,0 +1,113 @@
+package dev.carabiner.spring;
+
+import dev.carabiner.BlockingLease;
+import dev.carabiner.ErrorCode;
+import dev.carabiner.LeasedLock;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+
+/** One call of a method with {@link WithLock}, from its grant to its unlock. Owned by the calling thread. */
+final class LockedCall {
+    private static final System.Logger LOG = System.getLogger(LockedCall.class.getName());
+    private static final ThreadLocal<LockedCall> INNERMOST = new ThreadLocal<>();
+
+    private final String name;
+    private final LeasedLock lock;
+    private final @Nullable LockedCall outer = INNERMOST.get();
+    private boolean committed;
+
+    /** @param lock which this thread has just locked */
+    LockedCall(String name, LeasedLock lock) {
+        this.name = name;
+        this.lock = lock;
+    }
+
+    /** Returns the running calls, the innermost first. */
+    static Stream<LockedCall> ofThisThread() {
+        return Stream.iterate(INNERMOST.get(), Objects::nonNull, call -> call.outer);
+    }
+
+    /** Empty only for a mock. */
+    Optional<BlockingLease> lease() {
+        return Optional.ofNullable(lock.lease());
+    }
+
+    void checkHeld() {
+        lease().ifPresent(BlockingLease::checkHeld);
+    }
+
+    void onCommit() {
+        committed = true;
+    }
+
+    /** Runs the method, and unlocks. */
+    @Nullable
+    Object run(MethodInvocation invocation) throws Throwable {
+        Object result;
+        boolean succeeded;
+        boolean lasted;
+        INNERMOST.set(this);
+        try {
+            checkHeld();
+            result = invocation.proceed();
+            succeeded = !(result instanceof Future<?> future) || succeeds(future);
+        } finally {
+            INNERMOST.set(outer);
+            lasted = unlock();
+        }
+        if (succeeded && !lasted) {
+            reportLoss();
+        }
+        return result;
+    }
+
+    /** Spring would await the future of an {@code @Async} method on this thread too, but after the unlock. */
+    private static boolean succeeds(Future<?> future) {
+        boolean interrupted = false;
+        try {
+            while (true) {
+                try {
+                    future.get();
+                    return true;
+                } catch (InterruptedException interrupt) {
+                    interrupted = true; // The work behind the future goes on, so it keeps the lock.
+                } catch (ExecutionException | CancellationException failed) {
+                    return false;
+                }
+            }
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    private boolean unlock() {
+        try {
+            lock.unlock();
+            return true;
+        } catch (IllegalMonitorStateException lost) {
+            return false;
+        }
+    }
+
+    /** After a commit, an exception would make the caller retry what is done. */
+    private void reportLoss() {
+        if (!committed) {
+            throw LockInterceptor.failure(
+                    ErrorCode.LOST,
+                    "the lease of " + name
+                            + " was lost before the method had ended; it may have overlapped with another holder's");
+        }
+        LOG.log(
+                System.Logger.Level.WARNING,
+                "lock {0} was found lost after its method had committed; the commit may have overlapped with another holder",
+                name);
+    }
+}

@@ -1,0 +1,123 @@
+package dev.carabiner.spring;
+
+import dev.carabiner.LockOptions;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Flow;
+import java.util.concurrent.Future;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.springframework.boot.convert.DurationStyle;
+import org.springframework.core.MethodIntrospector;
+import org.springframework.core.ReactiveAdapterRegistry;
+import org.springframework.core.ResolvableType;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.core.annotation.MergedAnnotation;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.env.Environment;
+import org.springframework.expression.ExpressionException;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.util.Assert;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/** What the annotation of a method says. */
+record LockedMethod(NameTemplate name, LockOptions options) {
+    /** Results whose work goes on after the method has returned. By name, because the application may lack their libraries. */
+    private static final Set<String> DEFERRED_RESULTS =
+            Set.of("Future", "CompletionStage", "DeferredResult", "WebAsyncTask");
+
+    private static final Set<String> LIFECYCLE_ANNOTATIONS = Set.of("PostConstruct", "PreDestroy");
+
+    /** Returns the annotated methods of a type, including those that inherit the annotation. */
+    static List<Method> allOf(Class<?> type) {
+        if (!AnnotationUtils.isCandidateClass(type, WithLock.class)) {
+            return List.of();
+        }
+        try {
+            return List.copyOf(MethodIntrospector.selectMethods(type, (ReflectionUtils.MethodFilter)
+                    method -> AnnotatedElementUtils.hasAnnotation(method, WithLock.class)));
+        } catch (IllegalStateException missingClass) {
+            return List.of(); // Spring can find no annotation on such a type, which a lazy bean of a library may have.
+        }
+    }
+
+    /** @throws IllegalStateException if the annotation cannot work on this method of this type */
+    static LockedMethod of(Method method, Class<?> type, Environment environment) {
+        MergedAnnotation<WithLock> annotation = MergedAnnotations.from(
+                        method, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY)
+                .get(WithLock.class);
+        UnaryOperator<String> attribute = name -> environment.resolveRequiredPlaceholders(annotation.getString(name));
+        try {
+            requireProxyable(method, type);
+            requireBlocking(method, type);
+            return new LockedMethod(
+                    new NameTemplate(
+                            attribute.apply("value"),
+                            annotation.getSource() instanceof Method declaring ? declaring : method),
+                    LockOptions.defaults()
+                            .waitingFor(duration("waitFor", attribute))
+                            .withTtl(duration("ttl", attribute)));
+        } catch (IllegalArgumentException | ExpressionException unusable) {
+            throw new IllegalStateException(describe(method) + ": " + unusable.getMessage(), unusable);
+        }
+    }
+
+    static String describe(Method method) {
+        return "@WithLock on " + ClassUtils.getQualifiedMethodName(method);
+    }
+
+    private static void requireProxyable(Method method, Class<?> type) {
+        String expected = " (expected: a method that other beans call, and a proxy can override)";
+        int modifiers = method.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC | Modifier.FINAL);
+        Assert.isTrue(modifiers == 0 || Proxy.isProxyClass(type), Modifier.toString(modifiers) + expected);
+        Assert.isTrue(
+                (method.getModifiers() & (Modifier.PUBLIC | Modifier.PROTECTED)) != 0
+                        || method.getDeclaringClass().getPackageName().equals(type.getPackageName()),
+                "package-private in another package" + expected);
+        for (Annotation other : method.getAnnotations()) {
+            String name = other.annotationType().getSimpleName();
+            Assert.isTrue(!LIFECYCLE_ANNOTATIONS.contains(name), "@" + name + expected);
+        }
+    }
+
+    private static void requireBlocking(Method method, Class<?> type) {
+        String expected =
+                " (expected: a method that blocks until its work is done, or a future with @Async; or use AsyncClient)";
+        Assert.isTrue(
+                Stream.of(method.getParameterTypes())
+                        .noneMatch(parameter -> parameter.getName().equals("kotlin.coroutines.Continuation")),
+                "suspends" + expected);
+        Class<?> result = ResolvableType.forMethodReturnType(method, type).toClass();
+        boolean isAsync = AnnotatedElementUtils.hasAnnotation(method, Async.class)
+                || AnnotatedElementUtils.hasAnnotation(type, Async.class);
+        boolean blocks = Future.class.isAssignableFrom(result) ? isAsync : !isDeferred(result);
+        Assert.isTrue(blocks, "returns " + result.getSimpleName() + expected);
+    }
+
+    private static boolean isDeferred(Class<?> result) {
+        return DEFERRED_RESULTS.contains(result.getSimpleName())
+                || result == Callable.class
+                || Flow.Publisher.class.isAssignableFrom(result)
+                || result.getName().equals("org.reactivestreams.Publisher")
+                || ReactiveAdapterRegistry.getSharedInstance().getAdapter(result) != null;
+    }
+
+    private static Duration duration(String name, UnaryOperator<String> attribute) {
+        String text = attribute.apply(name).strip();
+        String refusal = name + ": " + text + " (expected: a duration with its unit, such as 5s)";
+        Assert.isTrue(!text.matches("-.*|[1-9]\\d*"), refusal); // Spring Boot would read 30 as milliseconds.
+        try {
+            return DurationStyle.detectAndParse(text);
+        } catch (IllegalArgumentException malformed) {
+            throw new IllegalArgumentException(refusal, malformed);
+        }
+    }
+}

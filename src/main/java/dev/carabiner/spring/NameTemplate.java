@@ -1,0 +1,114 @@
+package dev.carabiner.spring;
+
+import java.lang.reflect.Method;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.DefaultParameterNameDiscoverer;
+import org.springframework.expression.EvaluationContext;
+import org.springframework.expression.EvaluationException;
+import org.springframework.expression.Expression;
+import org.springframework.expression.ParserContext;
+import org.springframework.expression.common.CompositeStringExpression;
+import org.springframework.expression.spel.SpelNode;
+import org.springframework.expression.spel.ast.OpPlus;
+import org.springframework.expression.spel.ast.VariableReference;
+import org.springframework.expression.spel.standard.SpelExpression;
+import org.springframework.expression.spel.standard.SpelExpressionParser;
+import org.springframework.expression.spel.support.SimpleEvaluationContext;
+import org.springframework.util.Assert;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ObjectUtils;
+
+/** The name of a lock, with expressions for the arguments of a method. Only the template is parsed, never an argument. */
+final class NameTemplate {
+    private final String template;
+    private final Method method;
+    private final Map<String, Integer> positions = new LinkedHashMap<>();
+    private final List<Expression> parts;
+
+    NameTemplate(String template, Method method) {
+        this.template = template;
+        this.method = method;
+        String[] names = new DefaultParameterNameDiscoverer().getParameterNames(method);
+        for (int i = 0; i < method.getParameterCount(); i++) {
+            if (names != null) {
+                positions.put("#" + names[i], i);
+            }
+            positions.putIfAbsent("#p" + i, i);
+        }
+        require(!template.isBlank(), "a name");
+        Expression parsed = new SpelExpressionParser().parseExpression(template, ParserContext.TEMPLATE_EXPRESSION);
+        this.parts = parsed instanceof CompositeStringExpression several
+                ? List.of(several.getExpressions())
+                : List.of(parsed);
+        parts.forEach(this::check);
+    }
+
+    /** @throws IllegalArgumentException if a part has no text that is the same in all processes */
+    String fill(@Nullable Object[] arguments) {
+        EvaluationContext context = SimpleEvaluationContext.forReadOnlyDataBinding()
+                .withInstanceMethods()
+                .build();
+        positions.forEach((variable, position) -> context.setVariable(variable.substring(1), arguments[position]));
+        return parts.stream().map(part -> text(part, context)).collect(Collectors.joining());
+    }
+
+    private void check(Expression part) {
+        if (!(part instanceof SpelExpression expression)) {
+            require(
+                    positions.keySet().stream().noneMatch(part.getExpressionString()::contains),
+                    "#{…} around each argument");
+            return;
+        }
+        List<SpelNode> nodes = nodes(expression.getAST()).toList();
+        List<String> variables = nodes.stream()
+                .filter(VariableReference.class::isInstance)
+                .map(SpelNode::toStringAST)
+                .toList();
+        require(
+                !variables.isEmpty() && positions.keySet().containsAll(variables),
+                "expressions on " + positions.keySet());
+        require(
+                nodes.stream().noneMatch(OpPlus.class::isInstance),
+                "one #{…} for each part, because + would turn a null into text");
+    }
+
+    private static Stream<SpelNode> nodes(SpelNode root) {
+        return Stream.concat(
+                Stream.of(root),
+                IntStream.range(0, root.getChildCount())
+                        .mapToObj(root::getChild)
+                        .flatMap(NameTemplate::nodes));
+    }
+
+    private void require(boolean condition, String expected) {
+        Assert.isTrue(condition, "value: " + template + " (expected: " + expected + ")");
+    }
+
+    private String text(Expression part, EvaluationContext context) {
+        Object value;
+        try {
+            value = ObjectUtils.unwrapOptional(part.getValue(context));
+        } catch (EvaluationException failed) {
+            throw new IllegalArgumentException(refusal(part, failed.getMessage()), failed);
+        }
+        // The text of Object.toString differs between callers, so each would get a lock of its own.
+        if (value == null
+                || ClassUtils.getMethod(value.getClass(), "toString", new Class<?>[0])
+                                .getDeclaringClass()
+                        == Object.class) {
+            throw new IllegalArgumentException(refusal(part, value));
+        }
+        return value.toString();
+    }
+
+    private String refusal(Expression part, @Nullable Object value) {
+        return LockedMethod.describe(method) + ": " + part.getExpressionString() + ": " + value
+                + " (expected: a value with a toString of its own, for the name of the lock)";
+    }
+}

@@ -1,0 +1,57 @@
+package dev.carabiner.spring;
+
+import dev.carabiner.internal.base.text.FileText;
+import io.vertx.core.buffer.Buffer;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.function.Function;
+import org.springframework.boot.io.ApplicationResourceLoader;
+import org.springframework.boot.ssl.pem.PemContent;
+import org.springframework.core.io.ResourceLoader;
+import org.springframework.util.ClassUtils;
+
+/** A property that has PEM text, or the path or {@code classpath:} location of a PEM file. */
+record PemProperty(String name, String value, ResourceLoader resources) {
+    private static final int BYTES_LIMIT = 1 << 20;
+    private static final String BEGIN = "-----BEGIN ";
+
+    /** Keeps the class loader of this thread, because a thread of the client reads the file again. */
+    PemProperty(String name, String value) {
+        this(name, value, ApplicationResourceLoader.get(ClassUtils.getDefaultClassLoader()));
+    }
+
+    Buffer readCertificates() {
+        return read("a certificate", PemContent::getCertificates);
+    }
+
+    Buffer readKey() {
+        return read("an unencrypted private key", PemContent::getPrivateKey);
+    }
+
+    private Buffer read(String wanted, Function<PemContent, ?> parse) {
+        try {
+            String text = value.contains(BEGIN) ? value : readFile();
+            Object unused = parse.apply(PemContent.of(text));
+            return Buffer.buffer(text);
+        } catch (IOException | IllegalStateException | IllegalArgumentException unusable) {
+            // A key in another encoding would be taken for a path, so neither it nor the cause is shown.
+            String shown = name.equals("cacert") && !value.contains(BEGIN) ? value : "(not shown)";
+            throw new IllegalArgumentException(ClientProperties.PREFIX + "." + name + ": " + shown
+                    + " (expected: the path or classpath: location of a readable PEM file with " + wanted + ")"
+                    + (unusable instanceof IOException
+                            ? ": " + unusable.getClass().getSimpleName()
+                            : ""));
+        }
+    }
+
+    private String readFile() throws IOException {
+        try (InputStream file = resources.getResource(value.strip()).getInputStream()) {
+            return FileText.of(file.readNBytes(BYTES_LIMIT)).text();
+        }
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+}

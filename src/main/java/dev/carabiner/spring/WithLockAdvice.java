@@ -1,0 +1,91 @@
+package dev.carabiner.spring;
+
+import dev.carabiner.BlockingLocks;
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.springframework.aop.Advisor;
+import org.springframework.aop.PointcutAdvisor;
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.framework.autoproxy.AbstractBeanFactoryAwareAdvisingPostProcessor;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.aop.support.DefaultPointcutAdvisor;
+import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
+import org.springframework.core.Ordered;
+import org.springframework.core.env.Environment;
+
+/**
+ * Puts the lock into the proxy of each bean that has {@link WithLock}, right before the transaction.
+ * An advisor with an order could not do that: Spring Retry's is just one below that of transactions.
+ */
+@SuppressWarnings("serial") // Spring's base class is serializable only by inheritance.
+final class WithLockAdvice extends AbstractBeanFactoryAwareAdvisingPostProcessor {
+    private static final String TRANSACTIONS = "org.springframework.transaction.";
+
+    /** The classes of advice that must run outside the lock. */
+    private static final List<String> OUTSIDE = List.of(
+            "org.springframework.scheduling.",
+            "org.springframework.security.",
+            "org.springframework.retry.",
+            "org.springframework.resilience.");
+
+    private final Advisor lock;
+
+    /** The beans that a circular reference has needed before they were complete. */
+    private final Set<String> advisedEarly = ConcurrentHashMap.newKeySet();
+
+    WithLockAdvice(Supplier<BlockingLocks> locks, Environment environment) {
+        this.lock = new DefaultPointcutAdvisor(
+                new AnnotationMatchingPointcut(null, WithLock.class, true), new LockInterceptor(locks, environment));
+        this.advisor = lock;
+        setProxyTargetClass(environment.getProperty("spring.aop.proxy-target-class", Boolean.class, true));
+        // After the creator of Spring's proxies, and before those that keep the bean, as for @Scheduled.
+        setOrder(Ordered.HIGHEST_PRECEDENCE + 1);
+    }
+
+    @Override
+    public Object getEarlyBeanReference(Object bean, String name) {
+        advisedEarly.add(name);
+        return advise(bean, name);
+    }
+
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+        return advisedEarly.remove(name) ? bean : advise(bean, name);
+    }
+
+    private Object advise(Object bean, String name) {
+        Object advised = super.postProcessAfterInitialization(bean, name);
+        if (advised instanceof Advised proxy && proxy.indexOf(lock) >= 0) {
+            proxy.removeAdvisor(lock);
+            List<Advisor> inside = Stream.of(proxy.getAdvisors())
+                    .dropWhile(other -> !isFrom(TRANSACTIONS, other))
+                    .toList();
+            inside.forEach(other -> requireMayRunInside(other, AopUtils.getTargetClass(advised)));
+            proxy.addAdvisor(proxy.getAdvisorCount() - inside.size(), lock);
+        }
+        return advised;
+    }
+
+    private static void requireMayRunInside(Advisor other, Class<?> type) {
+        if (OUTSIDE.stream().noneMatch(prefix -> isFrom(prefix, other))) {
+            return;
+        }
+        for (Method method : LockedMethod.allOf(type)) {
+            if (!(other instanceof PointcutAdvisor some)
+                    || some.getPointcut().getMethodMatcher().matches(method, type)) {
+                throw new IllegalStateException(
+                        LockedMethod.describe(method) + ": "
+                                + other.getAdvice().getClass().getName()
+                                + " runs inside the transaction (expected: an order of advice in which it comes first, so that the lock fits between them)");
+            }
+        }
+    }
+
+    private static boolean isFrom(String prefix, Advisor advisor) {
+        return advisor.getAdvice().getClass().getName().startsWith(prefix);
+    }
+}

@@ -1,0 +1,83 @@
+package dev.carabiner.spring;
+
+import dev.carabiner.BlockingLocks;
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.AbstractBeanFactory;
+import org.springframework.core.Ordered;
+import org.springframework.core.PriorityOrdered;
+import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
+
+/** Fails the start if a method with {@link WithLock} could not take its lock. */
+final class WithLockCheck implements BeanPostProcessor, PriorityOrdered, SmartInitializingSingleton {
+    private final ConfigurableListableBeanFactory beans;
+    private final Environment environment;
+    private final Map<Class<?>, List<Method>> checked = new ConcurrentHashMap<>();
+
+    /** Kept from the start, because the first call may come during the shutdown, when Spring hands out no beans. */
+    private volatile Optional<BlockingLocks> locks = Optional.empty();
+
+    WithLockCheck(ConfigurableListableBeanFactory beans, Environment environment) {
+        this.beans = beans;
+        this.environment = environment;
+    }
+
+    BlockingLocks locks() {
+        return locks.orElseGet(() -> beans.getBean(BlockingLocks.class));
+    }
+
+    @Override
+    public int getOrder() {
+        return Ordered.LOWEST_PRECEDENCE;
+    }
+
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+        List<Method> methods = check(bean.getClass());
+        if (!methods.isEmpty()
+                && beans instanceof AbstractBeanFactory factory
+                && factory.getBeanPostProcessors().stream().noneMatch(WithLockAdvice.class::isInstance)) {
+            throw new IllegalStateException(
+                    LockedMethod.describe(methods.get(0)) + ": bean " + name
+                            + " is created too early to get a proxy (expected: no BeanPostProcessor depends on it, except with @Lazy)");
+        }
+        return bean;
+    }
+
+    /** Checks lazy beans and prototypes too. */
+    @Override
+    public void afterSingletonsInstantiated() {
+        for (String name : beans.getBeanNamesForType(Object.class, true, false)) {
+            Class<?> type = beans.getType(name, false);
+            if (type != null) {
+                var unused = check(type);
+            }
+        }
+        checked.values().stream().flatMap(List::stream).findAny().ifPresent(this::requireLocks);
+    }
+
+    private List<Method> check(Class<?> given) {
+        return checked.computeIfAbsent(ClassUtils.getUserClass(given), type -> {
+            List<Method> methods = LockedMethod.allOf(type);
+            for (Method method : methods) {
+                LockedMethod unused = LockedMethod.of(method, type, environment);
+            }
+            return methods;
+        });
+    }
+
+    private void requireLocks(Method method) {
+        locks = Optional.ofNullable(beans.getBeanProvider(BlockingLocks.class).getIfUnique());
+        if (locks.isEmpty()) {
+            throw new IllegalStateException(LockedMethod.describe(method) + ": no client (expected: "
+                    + ClientProperties.PREFIX + ".members, or one bean of BlockingClient or BlockingLocks)");
+        }
+    }
+}
