@@ -3,8 +3,10 @@ package dev.carabiner.live;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.carabiner.ConsumerProcess;
 import dev.carabiner.Platform;
 import dev.carabiner.build.Programs;
+import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.internal.base.text.ShellWords;
 import dev.carabiner.internal.cli.ChildProcess;
 import java.io.IOException;
@@ -27,8 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
  * the script and the jar in {@code target}.
  */
 final class ProductionCampaign {
-    /** The last host replaces the first. */
-    private static final List<String> NAMES = List.of("a", "b", "c", "d", "a");
+    /** The fifth host takes the name of the first. */
+    private static final List<String> NAMES = List.of("a", "b", "c", "d", "a", "e");
 
     private static final String AS_ADMIN = ". shop/admin.env; ";
 
@@ -77,6 +79,7 @@ final class ProductionCampaign {
         ChildProcess holder =
                 operator().start(AS_ADMIN + "carabiner lock held -- sh -c 'echo $CARABINER_TOKEN; read line'");
         holder.awaitLine(line -> line.matches("\\d+"), EmptyHost.TIMEOUT);
+        ChildProcess application = startSpringApplication();
 
         operator().run(manual("init shop d="));
         update(0, 1, 2);
@@ -87,7 +90,7 @@ final class ProductionCampaign {
         drain(0);
         update(1, 2, 3);
         startMembers("a");
-        operator().run(manual("--remove"));
+        operator().run(manual("shop --remove"));
         drain(1);
         update(2, 3, 4);
         assertOnlyTheGatewayIsOpen(hosts.get(1));
@@ -103,6 +106,66 @@ final class ProductionCampaign {
         holder.process().getOutputStream().close();
         assertThat(holder.process().onExit()).succeedsWithin(EmptyHost.TIMEOUT);
         assertThat(holder.process().exitValue()).as(holder.err().toString()).isZero();
+
+        replaceTheLastOldHost();
+        replaceTheCa();
+        for (int host : List.of(3, 4, 5)) {
+            restart(host);
+        }
+        long before = orders(application);
+        TestCluster.awaitUntil("further orders", () -> orders(application) > before + 10);
+        assertThat(application.out()).noneMatch(line -> line.contains("LockException"));
+        System.out.println(orders(application) + " orders, of which none has failed");
+    }
+
+    /** Starts the application of the page "Spring", which knows the first three hosts. */
+    private ChildProcess startSpringApplication() throws InterruptedException {
+        String libraries = ShellWords.quote(String.join(":", ConsumerProcess.libraries("spring")));
+        ChildProcess application = operator()
+                .start(
+                        AS_ADMIN + "exec java -cp "
+                                + word(Path.of("target/it/consumers/spring/target/classes")) + ":" + libraries
+                                + " app.Application --order-loop=on --carabiner.client.discover=true --carabiner.client.members=$CARABINER_URL"
+                                + " --carabiner.client.credential=$CARABINER_CREDENTIAL --carabiner.client.cacert=$CARABINER_CACERT");
+        application.awaitLine(line -> line.startsWith("ordered"), EmptyHost.TIMEOUT);
+        return application;
+    }
+
+    private static long orders(ChildProcess application) {
+        return application.out().stream()
+                .filter(line -> line.startsWith("ordered"))
+                .count();
+    }
+
+    private void replaceTheLastOldHost() throws Exception {
+        String admit = operator().run(manual("init shop e=") + " | grep 'nft insert'");
+        install("e");
+        for (int host : List.of(2, 3, 4, 5)) {
+            hosts.get(host).run(admit);
+        }
+        members.add(hosts.get(5).startUnit());
+        members.get(5).awaitStart(EmptyHost.TIMEOUT);
+        drain(2);
+        update(3, 4, 5);
+    }
+
+    private void replaceTheCa() throws Exception {
+        List<String> steps = code("security.md", "init new-ca").lines().toList();
+        operator().run(steps.get(0));
+        for (String step : steps.subList(1, steps.size())) {
+            operator().run(step);
+            for (int host : List.of(3, 4, 5)) {
+                long wanted = certificateChanges(host) + (step.contains("--renew") ? 2 : 1); // The gateway has no CA.
+                update(host);
+                TestCluster.awaitUntil("the new files in use", () -> certificateChanges(host) >= wanted);
+            }
+        }
+    }
+
+    private long certificateChanges(int host) {
+        return members.get(host).err().stream()
+                .filter(line -> line.contains("new certificate in use"))
+                .count();
     }
 
     @Test
@@ -213,18 +276,21 @@ final class ProductionCampaign {
     /** Installs the members on the next free hosts, and waits until they are ready. */
     private void startMembers(String... names) throws Exception {
         for (String name : names) {
-            EmptyHost host = hosts.get(members.size());
-            copy(name, members.size());
-            String steps = Files.exists(host.home().resolve(name).resolve("carabiner.nft"))
-                    ? manual("useradd") + "nft -f /etc/carabiner.nft"
-                    : manual("useradd").replaceAll(".*nft.*|carabiner-firewall ", "");
-            host.run(steps.replace(" a/", " " + name + "/")
-                    .replace("systemctl enable --now", "systemctl --root / enable"));
-            members.add(host.startUnit());
+            install(name);
+            members.add(hosts.get(members.size()).startUnit());
         }
         for (ChildProcess member : members.subList(members.size() - names.length, members.size())) {
             member.awaitLine(line -> line.startsWith("carabiner ready "), EmptyHost.TIMEOUT);
         }
+    }
+
+    private void install(String name) throws Exception {
+        EmptyHost host = hosts.get(members.size());
+        copy(name, members.size());
+        String steps = Files.exists(host.home().resolve(name).resolve("carabiner.nft"))
+                ? manual("useradd") + "nft -f /etc/carabiner.nft"
+                : manual("useradd").replaceAll(".*nft.*|carabiner-firewall ", "");
+        host.run(steps.replace(" a/", " " + name + "/").replace("systemctl enable --now", "systemctl --root / enable"));
     }
 
     private void copy(String name, int host) {
@@ -239,10 +305,14 @@ final class ProductionCampaign {
         return hosts.get(NAMES.size());
     }
 
-    /** Returns the one block or span of code on the page that has these words, with our addresses. */
     private String manual(String words) throws IOException {
+        return code("running.md", words);
+    }
+
+    /** Returns the one block or span of code on the page that has these words, with our addresses. */
+    private String code(String page, String words) throws IOException {
         List<String> blocks = Pattern.compile("(?s)```\\w*\\n(.*?)```|`([^`]+)`")
-                .matcher(Files.readString(Path.of("src/site/markdown/running.md")))
+                .matcher(Files.readString(Path.of("src/site/markdown", page)))
                 .results()
                 .map(block -> block.group(block.group(1) == null ? 2 : 1))
                 .filter(block -> block.contains(words))

@@ -249,7 +249,11 @@ class InitCommandTest {
         assertThat(init(root, "b=10.0.0.2").out())
                 .asString()
                 .containsSubsequence(
+                        "useradd",
+                        "every client",
+                        "https://10.0.0.2:8080",
                         "Drain b=db.example.org",
+                        "one failure fewer",
                         "stays valid",
                         "Load the new rules on a, c",
                         "Start the member",
@@ -273,6 +277,29 @@ class InitCommandTest {
                 .content()
                 .contains("delete table")
                 .doesNotContain("drop");
+    }
+
+    @Test
+    void replacement_startsTheNewHostAndUpdatesClientsBeforeTheDrain_andNamesTheEarliestExpiry() throws Exception {
+        String expiry = init(root, "b=10.0.0.2 --days 60").out().stream()
+                .filter(line -> line.contains("expire on"))
+                .findFirst()
+                .orElseThrow();
+
+        assertThat(init(root, "d=10.0.0.4 --remove a").out())
+                .asString()
+                .containsSubsequence(
+                        expiry,
+                        "useradd",
+                        "ip saddr 10.0.0.4 accept",
+                        "ip saddr 10.0.0.1 accept",
+                        "Start the member",
+                        "Prometheus",
+                        "https://10.0.0.4:8080",
+                        "Drain a=10.0.0.1",
+                        "Load the new rules on b, c, d",
+                        "Restart b, c")
+                .doesNotContain("https://10.0.0.1", "one failure fewer");
     }
 
     @Test

@@ -28,9 +28,7 @@ record AdminFile(Path root, FolderWriter writer, Findings findings) {
     void write(HostChange change, Map<Host, CarabinerOptions> hosts) throws IOException {
         Path file = root.resolve(ClusterFolder.ADMIN);
         Map<String, String> subjects = TokenFile.subjects(Files.readAllBytes(root.resolve(ClusterFolder.TOKENS)));
-        List<String> urls = hosts.entrySet().stream()
-                .flatMap(host -> urlOf(host.getKey(), host.getValue()).stream())
-                .toList();
+        List<String> urls = urlsOf(hosts);
         if (Files.exists(file)) {
             String text = FolderWriter.read(file);
             writer.put(
@@ -49,6 +47,12 @@ record AdminFile(Path root, FolderWriter writer, Findings findings) {
                                 "the former admin token is still valid. To revoke it, delete the earlier entry for admin in tokens.yaml, and run init again");
             }
         }
+    }
+
+    static List<String> urlsOf(Map<Host, CarabinerOptions> hosts) {
+        return hosts.entrySet().stream()
+                .flatMap(host -> urlOf(host.getKey(), host.getValue()).stream())
+                .toList();
     }
 
     private static Optional<String> urlOf(Host host, CarabinerOptions settings) {

@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -148,18 +149,29 @@ public final class ClusterFolder {
                 .distinct()
                 .sorted()
                 .toList());
+        List<Instant> ends = new ArrayList<>();
         for (Map.Entry<Host, CarabinerOptions> host : settings.entrySet()) {
             completeHost(writer, host.getKey(), host.getValue(), wish.layout(), firewall);
+            new HostCertificate(host.getKey(), host.getValue())
+                    .check(root.resolve(host.getKey().name()), findings)
+                    .ifPresent(ends::add);
         }
         recordHosts(writer, change, wish);
         noteSkipped(change, hosts);
 
         List<Host> added =
                 hosts.stream().filter(host -> !known.containsKey(host)).toList();
-        Report report =
-                new Report(root, wish.layout(), hosts, added, change.gone(), writer.written(), firewall.isPossible());
+        Report report = new Report(
+                root,
+                wish.layout(),
+                hosts,
+                AdminFile.urlsOf(settings),
+                added,
+                change.gone(),
+                writer.written(),
+                firewall.isPossible());
         return new Outcome(
-                report.text(certificates.values().stream().map(Issued::ends).toList(), authority.ends(), findings),
+                report.text(certificates.isEmpty() ? List.of() : ends, authority.ends(), findings),
                 findings.faults().isEmpty());
     }
 
@@ -218,7 +230,6 @@ public final class ClusterFolder {
                     .add("whatever the steps say, " + host.name() + " needs its files in " + installDir
                             + ", and the directory " + data + ", owned by carabiner");
         }
-        new HostCertificate(host, settings).check(root.resolve(host.name()), findings);
     }
 
     private void noteEditsOfUnits(Host host, String unit) throws IOException {

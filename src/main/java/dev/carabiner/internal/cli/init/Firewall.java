@@ -137,9 +137,18 @@ record Firewall(List<String> members) {
                 }
                 """.formatted(
                 ports,
-                members.stream()
-                        .map(member -> (member.contains(":") ? "    ip6" : "    ip") + " saddr " + member + " accept\n")
-                        .collect(Collectors.joining()));
+                members.stream().map(member -> "    " + accepting(member)).collect(Collectors.joining()));
+    }
+
+    /** Returns the commands that admit these hosts too, until the rules are loaded again. */
+    static String admitting(List<Host> hosts) {
+        return hosts.stream()
+                .map(host -> "nft insert rule inet carabiner members " + accepting(host.address()))
+                .collect(Collectors.joining());
+    }
+
+    private static String accepting(String member) {
+        return (member.contains(":") ? "ip6" : "ip") + " saddr " + member + " accept\n";
     }
 
     private static boolean isEdited(Path file) throws IOException {

@@ -26,8 +26,8 @@ record HostCertificate(Host host, CarabinerOptions settings) {
                 .toList();
     }
 
-    /** Checks the file in the host's folder. */
-    void check(Path folder, Findings findings) throws GeneralSecurityException {
+    /** Checks the file in the host's folder. Returns when it expires, if it is usable. */
+    Optional<Instant> check(Path folder, Findings findings) throws GeneralSecurityException {
         PemFile file = new PemFile(host.name(), folder.resolve(ClusterFolder.CERTIFICATE));
         try {
             TlsIdentity identity = new TlsFiles(
@@ -35,8 +35,10 @@ record HostCertificate(Host host, CarabinerOptions settings) {
                     .read();
             identity.requirePeer();
             check(identity.chain().get(0), findings);
+            return Optional.of(identity.chain().get(0).getNotAfter().toInstant());
         } catch (InvalidOptionException unusable) {
             findings.faults().add(unusable.getMessage() + ". Run init with --renew");
+            return Optional.empty();
         }
     }
 

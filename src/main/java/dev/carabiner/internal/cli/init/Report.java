@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 /**
  * Tells the operator which files a run has written, and what to do with them.
  *
+ * @param urls those of the hosts' gateways
  * @param added the new hosts, and those with a new address
  * @param gone the removed hosts, and the old addresses
  */
@@ -23,6 +24,7 @@ record Report(
         Path root,
         Layout layout,
         List<Host> hosts,
+        List<String> urls,
         List<Host> added,
         List<Host> gone,
         List<Path> written,
@@ -42,7 +44,7 @@ record Report(
             """;
     private static final String INSTALL_UNIT = "install -m 644 NAME/carabiner.service /etc/systemd/system\n";
 
-    /** @param ends when the new certificates expire */
+    /** @param ends when the certificates of all hosts expire; empty if none is new */
     String text(List<Instant> ends, Instant caEnds, Findings findings) {
         if (written.isEmpty() && findings.lines().isEmpty()) {
             return "Nothing to write: " + root + " is complete.\n";
@@ -52,7 +54,7 @@ record Report(
         written.stream().distinct().sorted().forEach(file -> text.append("  " + root.relativize(file) + "\n"));
         if (!ends.isEmpty()) {
             Instant end = Collections.min(ends);
-            text.append("The certificates expire on " + LocalDate.ofInstant(end, ZoneOffset.UTC))
+            text.append("The certificates begin to expire on " + LocalDate.ofInstant(end, ZoneOffset.UTC))
                     .append(
                             end.plus(Duration.ofDays(2)).isAfter(caEnds)
                                     ? ", with their CA. Replace the CA before then, as the page Security says.\n"
@@ -68,55 +70,105 @@ record Report(
         return text.toString();
     }
 
-    /** The rules drop an address only after its drain, and admit one before its member starts. */
+    /**
+     * The rules admit an address before its member starts, and drop one only after its drain. A new host
+     * starts before an old one is drained, so that the cluster always tolerates a failure.
+     */
     private List<String> steps() {
         List<String> steps = new ArrayList<>();
-        String asAdmin = ". " + word(root.resolve(ClusterFolder.ADMIN)) + " && carabiner ";
-        oldHostsWith("carabiner-firewall.service")
-                .ifPresent(names -> steps.add(step(
-                        "The firewall will drop members that have no folder here. Put their addresses into "
-                                + Firewall.OTHERS + ", and run init again",
-                        asAdmin + "members")));
-        for (Host host : gone) {
+        List<Host> displaced = gone.stream().filter(this::isDisplaced).toList();
+        List<Host> retired = gone.stream().filter(host -> !isDisplaced(host)).toList();
+        boolean startsOnHosts = !added.stream().allMatch(this::runsInPlace);
+        boolean rulesMustWait = hasFirewall && !retired.isEmpty();
+        if (!oldHostsWith("carabiner-firewall.service").isEmpty()) {
             steps.add(step(
-                    "Drain " + host
-                            + " if it still runs. Then disable its unit, and destroy its member.pem: that certificate stays valid",
-                    asAdmin + "drain " + ShellWords.quote(host.name())));
+                    "The firewall will drop members that have no folder here. Put their addresses into "
+                            + Firewall.OTHERS + ", and run init again",
+                    asAdmin("members")));
         }
-        oldHostsWith(Firewall.RULES)
-                .ifPresent(
-                        names -> steps.add(step("Load the new rules on " + names + ". There, as root", LOAD_FIREWALL)));
-        oldHostsWith(ClusterFolder.CA, ClusterFolder.CERTIFICATE, ClusterFolder.TOKENS, ClusterFolder.SETTINGS)
+        // On the same machine, the new files would replace those of the member that still runs.
+        boolean reusesMachine =
+                gone.stream().anyMatch(old -> added.stream().anyMatch(host -> host.isAt(old.address())));
+        List<String> install = startsOnHosts ? List.of(install()) : List.of();
+        steps.addAll(reusesMachine ? drain(displaced) : install);
+        steps.addAll(reusesMachine ? install : drain(displaced));
+        if (!rulesMustWait) {
+            loadRules(oldHostsWith(Firewall.RULES)).ifPresent(steps::add);
+        } else if (startsOnHosts) {
+            steps.add(step(
+                    "Let old and new hosts reach each other for now. On each of them that has the firewall, as root",
+                    Firewall.admitting(
+                            Stream.concat(added.stream(), retired.stream()).toList())));
+        }
+        names(oldHostsWith(ClusterFolder.CA, ClusterFolder.CERTIFICATE, ClusterFolder.TOKENS, ClusterFolder.SETTINGS))
                 .ifPresent(names -> steps.add(step(
                         "Copy each changed .pem and .yaml file to " + names
                                 + ". A running member reads certificates and tokens again",
                         "install -o carabiner -m 600 -t " + word(layout.installDir("NAME")) + " NAME/FILE")));
         if (!added.isEmpty()) {
-            steps.addAll(added.stream().allMatch(this::runsInPlace) ? List.of(startHere()) : startOnHosts());
-            steps.add(step("When the members are ready, ask them from here", asAdmin + "cluster"));
+            steps.add(
+                    startsOnHosts
+                            ? step("Start the member on each host", "systemctl enable --now carabiner")
+                            : startHere());
+            steps.add(step("When the members are ready, ask them from here", asAdmin("cluster")));
         }
-        oldHostsWith(ClusterFolder.SETTINGS, ClusterFolder.UNIT)
+        if (gone.isEmpty() && !added.isEmpty() && added.size() < hosts.size()) {
+            steps.add(updateClients());
+        }
+        steps.addAll(drain(retired));
+        if (rulesMustWait) {
+            loadRules(hostsWith(Firewall.RULES)).ifPresent(steps::add);
+        }
+        names(oldHostsWith(ClusterFolder.SETTINGS, ClusterFolder.UNIT))
                 .ifPresent(names -> steps.add(step(
                         "Restart " + names + ", each when the cluster is whole",
                         INSTALL_UNIT + "systemctl daemon-reload && systemctl restart carabiner")));
         return steps;
     }
 
-    private List<String> startOnHosts() {
+    /** Whether a new host takes this one's name or address, so that the two cannot run at once. */
+    private boolean isDisplaced(Host old) {
+        return added.stream().anyMatch(host -> host.name().equals(old.name()) || host.isAt(old.address()));
+    }
+
+    private List<String> drain(List<Host> old) {
+        List<String> steps = new ArrayList<>(old.isEmpty() ? List.of() : List.of(updateClients()));
+        for (Host host : old) {
+            String caution = isDisplaced(host)
+                    ? " Without a spare, the cluster tolerates one failure fewer until its successor has started."
+                    : "";
+            steps.add(step(
+                    "Drain " + host + " if it still runs." + caution
+                            + " Then disable its unit, and destroy its member.pem: that certificate stays valid",
+                    asAdmin("drain " + ShellWords.quote(host.name()))));
+        }
+        return steps;
+    }
+
+    private String updateClients() {
+        return step(
+                "Give these addresses to every client, load balancer and Prometheus. A client that discovers members needs them at its next start",
+                String.join(",", urls));
+    }
+
+    private static Optional<String> loadRules(List<Host> where) {
+        return names(where).map(names -> step("Load the new rules on " + names + ". There, as root", LOAD_FIREWALL));
+    }
+
+    private String asAdmin(String command) {
+        return ". " + word(root.resolve(ClusterFolder.ADMIN)) + " && carabiner " + command;
+    }
+
+    private String install() {
         Path data = layout.dataDir("NAME");
-        return List.of(
-                step(
-                        "Give each host Java 17 or later, " + (hasFirewall ? "nftables, " : "")
-                                + "the release in /opt/carabiner, and its folder NAME ("
-                                + added.stream().map(Host::name).collect(Collectors.joining(", "))
-                                + "). There, as root",
-                        "useradd --system carabiner\n"
-                                + (UnitText.isMadeBySystemd(data)
-                                        ? ""
-                                        : "install -d -o carabiner -m 700 " + word(data) + "\n")
-                                + "install -D -o carabiner -m 600 -t " + word(layout.installDir("NAME"))
-                                + " NAME/*.pem NAME/*.yaml\n" + INSTALL_UNIT + (hasFirewall ? LOAD_FIREWALL : "")),
-                step("Start the member on each host", "systemctl enable --now carabiner"));
+        return step(
+                "Give each host Java 17 or later, " + (hasFirewall ? "nftables, " : "")
+                        + "the release in /opt/carabiner, and its folder NAME ("
+                        + names(added).orElseThrow() + "). There, as root",
+                "useradd --system carabiner\n"
+                        + (UnitText.isMadeBySystemd(data) ? "" : "install -d -o carabiner -m 700 " + word(data) + "\n")
+                        + "install -D -o carabiner -m 600 -t " + word(layout.installDir("NAME"))
+                        + " NAME/*.pem NAME/*.yaml\n" + INSTALL_UNIT + (hasFirewall ? LOAD_FIREWALL : ""));
     }
 
     private String startHere() {
@@ -132,14 +184,19 @@ record Report(
         return what + ":\n" + commands.indent(5);
     }
 
-    /** Returns the names of the running hosts that need one of these files. */
-    private Optional<String> oldHostsWith(String... files) {
+    /** Returns the running hosts that need one of these files. */
+    private List<Host> oldHostsWith(String... files) {
+        return hostsWith(files).stream().filter(host -> !added.contains(host)).toList();
+    }
+
+    private List<Host> hostsWith(String... files) {
         return hosts.stream()
-                .filter(host -> !added.contains(host)
-                        && !runsInPlace(host)
-                        && Stream.of(files).anyMatch(file -> wrote(host, file)))
-                .map(Host::name)
-                .reduce((some, more) -> some + ", " + more);
+                .filter(host -> !runsInPlace(host) && Stream.of(files).anyMatch(file -> wrote(host, file)))
+                .toList();
+    }
+
+    private static Optional<String> names(List<Host> some) {
+        return some.stream().map(Host::name).reduce((first, next) -> first + ", " + next);
     }
 
     private boolean wrote(Host host, String file) {
