@@ -244,7 +244,8 @@ export class Link {
     // Node 22 fires no close after a failed connect. Where one follows, it comes first, and its code counts.
     socket.onerror = () => this.#alarms.after(0, () => this.#closed(socket, 1006, 'the connection failed'));
     this.#limitWelcome();
-    if (this.#addresses.hasUntried) {
+    // A member that the client has abandoned may be nearer than the healthy ones, and win each race.
+    if (this.#addresses.hasUntried && !this.#left) {
       this.#slowDials.takeIfSlow(socket, this.#addresses.current, CONNECT_TIMEOUT, () => {
         this.#addresses.moveOn(false, false);
         this.#connect();

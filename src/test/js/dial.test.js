@@ -68,3 +68,12 @@ test('a member that has joined after the welcome is found', async () => {
 
   assert.deepEqual(openHosts(), ['d']);
 });
+
+test('dials do not overlap after the client has abandoned a member', async () => {
+  members.delays = { b: 1_000 };
+  members.on.ping = (args, socket) => (socket === members.sockets[0] ? undefined : {});
+  connectTo('a', 'b', 'c');
+  await time.pass(10_000);
+
+  assert.deepEqual(openHosts(), ['b']);
+});

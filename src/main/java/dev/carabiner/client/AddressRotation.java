@@ -92,7 +92,7 @@ final class AddressRotation {
 
     /**
      * Returns when to dial the next address beside the current one. Empty at the end of the first
-     * round: slow members then get no further load, and one that the client has just left cannot win.
+     * round, so that slow members get no further load.
      */
     Optional<Duration> overlapDelay() {
         return moves + 1 < triesPerRound() ? Optional.of(overlapDelay) : Optional.empty();

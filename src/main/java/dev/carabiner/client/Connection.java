@@ -198,8 +198,9 @@ final class Connection implements MemberSocket.Listener {
 
     private void dial(MemberSocket socket, String ip) {
         socket.connect(ip, currentOptions, offersSubprotocol ? Discovery.offered(options) : List.of());
+        // A member that the client has abandoned may be nearer than the healthy ones, and win each race.
         rotation.overlapDelay()
-                .filter(delay -> isCurrent(socket))
+                .filter(delay -> isCurrent(socket) && abandoned.isEmpty())
                 .ifPresent(delay -> slowDials.takeAfter(delay, socket, () -> {
                     current = Optional.empty();
                     Duration unused = rotation.moveOn(false); // The delay was the pause.
@@ -394,6 +395,18 @@ final class Connection implements MemberSocket.Listener {
             moveOn(gone, closeReason);
         } else if (slowDials.remove(gone)) {
             lastCloseReason = Optional.of(closeReason);
+            closeReason
+                    .refusal(gone.address())
+                    .filter(refused -> discovery.isGiven(gone.address()))
+                    .ifPresent(this::onSlowRefusal);
+        }
+    }
+
+    private void onSlowRefusal(OperationFailure refusal) {
+        if (givesUpAfter(Optional.of(refusal))) {
+            user.refused(refusal);
+        } else {
+            user.failed(ClientState.UNAUTHENTICATED, refusal);
         }
     }
 

@@ -50,14 +50,15 @@ final class FakeMember {
         origins.addAll(handshake.headers().getAll("Origin"));
         credentials.add(String.valueOf(handshake.headers().get("Authorization")));
         handshakes.incrementAndGet();
+        Context loop = Vertx.currentContext();
+        admission.ifPresentOrElse(
+                held -> held.onComplete(admitted -> loop.runOnContext(now -> decide(handshake))),
+                () -> decide(handshake));
+    }
+
+    private void decide(ServerWebSocketHandshake handshake) {
         if (refusal != 0) {
             handshake.reject(refusal).onFailure(gone -> {});
-        } else if (admission.isPresent()) {
-            Context loop = Vertx.currentContext();
-            admission
-                    .get()
-                    .onComplete(admitted ->
-                            loop.runOnContext(now -> handshake.accept().onFailure(gone -> {})));
         } else {
             handshake.accept().onFailure(gone -> {});
         }

@@ -55,4 +55,20 @@ final class SlowDialsIT {
         assertThat(link.member().map(Address::port)).contains(first.port());
         TestCluster.await(link.close());
     }
+
+    @Test
+    void slowDial_thatIsRefused_isReportedWhileTheNextIsSilent(Vertx vertx) {
+        FakeMember first = new FakeMember(vertx);
+        SilentMember second = new SilentMember(vertx, false);
+        first.refuse(401);
+        Runnable answer = first.holdHandshakes();
+        ReconnectingSocket link = connect(vertx, first.url(), second.url());
+        TestCluster.awaitUntil("both dials", () -> second.connections() == 1);
+
+        answer.run();
+
+        TestCluster.awaitUntil("the refusal", () -> link.states().current() == ClientState.UNAUTHENTICATED);
+        assertThat(first.handshakes()).isEqualTo(1);
+        TestCluster.await(link.close());
+    }
 }
