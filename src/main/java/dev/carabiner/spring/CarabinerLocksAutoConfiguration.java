@@ -19,8 +19,9 @@ import org.springframework.core.env.Environment;
 public final class CarabinerLocksAutoConfiguration {
     CarabinerLocksAutoConfiguration() {}
 
-    /** The locks close with their client. */
-    @Bean(destroyMethod = "")
+    /** Lazy, because the application's own client may be. */
+    @Bean
+    @Lazy
     @ConditionalOnSingleCandidate(BlockingClient.class)
     @ConditionalOnMissingBean
     BlockingLocks carabinerBlockingLocks(BlockingClient client) {

@@ -37,16 +37,20 @@ final class CommitGuard implements BeanPostProcessor, PriorityOrdered {
         /** Runs after all synchronizations, as the last step before the commit. An exception causes a rollback. */
         @Override
         public void beforeCommit(TransactionExecution transaction) {
-            if (transaction.isNewTransaction()) {
+            if (writes(transaction)) {
                 LockedCall.ofThisThread().forEach(LockedCall::checkHeld);
             }
         }
 
         @Override
         public void afterCommit(TransactionExecution transaction, @Nullable Throwable failure) {
-            if (failure == null && transaction.isNewTransaction() && !transaction.isReadOnly()) {
+            if (failure == null && writes(transaction)) {
                 LockedCall.ofThisThread().forEach(LockedCall::onCommit);
             }
+        }
+
+        private static boolean writes(TransactionExecution transaction) {
+            return transaction.isNewTransaction() && !transaction.isReadOnly();
         }
     }
 }

@@ -3,6 +3,7 @@ package dev.carabiner.spring;
 import dev.carabiner.BlockingLease;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.LeasedLock;
+import dev.carabiner.LockException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -21,6 +22,7 @@ final class LockedCall {
     private final LeasedLock lock;
     private final @Nullable LockedCall outer = INNERMOST.get();
     private boolean committed;
+    private @Nullable Throwable thrown;
 
     /** @param lock which this thread has just locked */
     LockedCall(String name, LeasedLock lock) {
@@ -31,6 +33,16 @@ final class LockedCall {
     /** Returns the running calls, the innermost first. */
     static Stream<LockedCall> ofThisThread() {
         return Stream.iterate(INNERMOST.get(), Objects::nonNull, call -> call.outer);
+    }
+
+    /** The innermost advice, which sees the method's exception before a transaction can replace it. */
+    static @Nullable Object noteException(MethodInvocation invocation) throws Throwable {
+        try {
+            return invocation.proceed();
+        } catch (Throwable own) {
+            ofThisThread().findFirst().ifPresent(call -> call.thrown = own);
+            throw own;
+        }
     }
 
     /** Empty only for a mock. */
@@ -57,6 +69,13 @@ final class LockedCall {
             checkHeld();
             result = invocation.proceed();
             succeeded = !(result instanceof Future<?> future) || succeeds(future);
+        } catch (LockException lost) {
+            // After a checked exception, Spring tries to commit, and throws the refusal of that instead.
+            if (thrown == null || thrown.equals(lost)) {
+                throw lost;
+            }
+            thrown.addSuppressed(lost);
+            throw thrown;
         } finally {
             INNERMOST.set(outer);
             lasted = unlock();

@@ -1,18 +1,20 @@
 package dev.carabiner.spring;
 
 import dev.carabiner.LockOptions;
-import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Flow;
 import java.util.concurrent.Future;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.InitializingBean;
 import org.springframework.boot.convert.DurationStyle;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.ReactiveAdapterRegistry;
@@ -30,11 +32,12 @@ import org.springframework.util.ReflectionUtils;
 
 /** What the annotation of a method says. */
 record LockedMethod(NameTemplate name, LockOptions options) {
+    static final String LIFECYCLE_CALLBACK =
+            "a lifecycle callback, which Spring calls without a proxy (expected: a method that other beans call)";
+
     /** Results whose work goes on after the method has returned. By name, because the application may lack their libraries. */
     private static final Set<String> DEFERRED_RESULTS =
             Set.of("Future", "CompletionStage", "DeferredResult", "WebAsyncTask");
-
-    private static final Set<String> LIFECYCLE_ANNOTATIONS = Set.of("PostConstruct", "PreDestroy");
 
     /** Returns the annotated methods of a type, including those that inherit the annotation. */
     static List<Method> allOf(Class<?> type) {
@@ -74,6 +77,15 @@ record LockedMethod(NameTemplate name, LockOptions options) {
         return "@WithLock on " + ClassUtils.getQualifiedMethodName(method);
     }
 
+    /** Finds an annotation by a pattern for its simple name, because the application may lack its library. */
+    static Optional<String> annotation(Method method, String pattern) {
+        return MergedAnnotations.from(method, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY).stream()
+                .map(found -> found.getType().getSimpleName())
+                .filter(name -> name.matches(pattern))
+                .findFirst()
+                .map("@"::concat);
+    }
+
     private static void requireProxyable(Method method, Class<?> type) {
         String expected = " (expected: a method that other beans call, and a proxy can override)";
         int modifiers = method.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC | Modifier.FINAL);
@@ -82,10 +94,14 @@ record LockedMethod(NameTemplate name, LockOptions options) {
                 (method.getModifiers() & (Modifier.PUBLIC | Modifier.PROTECTED)) != 0
                         || method.getDeclaringClass().getPackageName().equals(type.getPackageName()),
                 "package-private in another package" + expected);
-        for (Annotation other : method.getAnnotations()) {
-            String name = other.annotationType().getSimpleName();
-            Assert.isTrue(!LIFECYCLE_ANNOTATIONS.contains(name), "@" + name + expected);
-        }
+        boolean isCallback = method.getParameterCount() == 0
+                && switch (method.getName()) {
+                    case "afterPropertiesSet" -> InitializingBean.class.isAssignableFrom(type);
+                    case "destroy" -> DisposableBean.class.isAssignableFrom(type);
+                    default -> false;
+                };
+        Assert.isTrue(
+                !isCallback && annotation(method, "PostConstruct|PreDestroy").isEmpty(), LIFECYCLE_CALLBACK);
     }
 
     private static void requireBlocking(Method method, Class<?> type) {
@@ -100,6 +116,10 @@ record LockedMethod(NameTemplate name, LockOptions options) {
                 || AnnotatedElementUtils.hasAnnotation(type, Async.class);
         boolean blocks = Future.class.isAssignableFrom(result) ? isAsync : !isDeferred(result);
         Assert.isTrue(blocks, "returns " + result.getSimpleName() + expected);
+        // Each call would be refused, and Spring would only log that.
+        Assert.isTrue(
+                isAsync || annotation(method, "TransactionalEventListener").isEmpty(),
+                "listens inside its publisher's transaction (expected: @Async too)");
     }
 
     private static boolean isDeferred(Class<?> result) {

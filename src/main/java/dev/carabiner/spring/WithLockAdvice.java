@@ -7,7 +7,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.aopalliance.intercept.MethodInterceptor;
 import org.springframework.aop.Advisor;
+import org.springframework.aop.Pointcut;
 import org.springframework.aop.PointcutAdvisor;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.autoproxy.AbstractBeanFactoryAwareAdvisingPostProcessor;
@@ -32,14 +34,18 @@ final class WithLockAdvice extends AbstractBeanFactoryAwareAdvisingPostProcessor
             "org.springframework.retry.",
             "org.springframework.resilience.");
 
+    private static final Pointcut ANNOTATED = new AnnotationMatchingPointcut(null, WithLock.class, true);
+
+    /** The annotations for which Spring calls a bean in a cycle without its proxy. */
+    private static final String BYPASSING = "Scheduled|.*(?<!Event)Listener|(Kafka|Rabbit)Handler";
+
     private final Advisor lock;
 
     /** The beans that a circular reference has needed before they were complete. */
     private final Set<String> advisedEarly = ConcurrentHashMap.newKeySet();
 
     WithLockAdvice(Supplier<BlockingLocks> locks, Environment environment) {
-        this.lock = new DefaultPointcutAdvisor(
-                new AnnotationMatchingPointcut(null, WithLock.class, true), new LockInterceptor(locks, environment));
+        this.lock = new DefaultPointcutAdvisor(ANNOTATED, new LockInterceptor(locks, environment));
         this.advisor = lock;
         setProxyTargetClass(environment.getProperty("spring.aop.proxy-target-class", Boolean.class, true));
         // After the creator of Spring's proxies, and before those that keep the bean, as for @Scheduled.
@@ -48,6 +54,12 @@ final class WithLockAdvice extends AbstractBeanFactoryAwareAdvisingPostProcessor
 
     @Override
     public Object getEarlyBeanReference(Object bean, String name) {
+        for (Method method : LockedMethod.allOf(AopUtils.getTargetClass(bean))) {
+            LockedMethod.annotation(method, BYPASSING).ifPresent(other -> {
+                throw new IllegalStateException(LockedMethod.describe(method) + ": " + other
+                        + " in a bean with a circular reference (expected: @Lazy on that reference)");
+            });
+        }
         advisedEarly.add(name);
         return advise(bean, name);
     }
@@ -66,6 +78,7 @@ final class WithLockAdvice extends AbstractBeanFactoryAwareAdvisingPostProcessor
                     .toList();
             inside.forEach(other -> requireMayRunInside(other, AopUtils.getTargetClass(advised)));
             proxy.addAdvisor(proxy.getAdvisorCount() - inside.size(), lock);
+            proxy.addAdvisor(new DefaultPointcutAdvisor(ANNOTATED, (MethodInterceptor) LockedCall::noteException));
         }
         return advised;
     }

@@ -1,12 +1,14 @@
 package dev.carabiner.spring;
 
 import dev.carabiner.BlockingLocks;
+import dev.carabiner.client.BlockingClient;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.AbstractBeanFactory;
@@ -57,7 +59,7 @@ final class WithLockCheck implements BeanPostProcessor, PriorityOrdered, SmartIn
         for (String name : beans.getBeanNamesForType(Object.class, true, false)) {
             Class<?> type = beans.getType(name, false);
             if (type != null) {
-                var unused = check(type);
+                check(type).forEach(method -> requireNoCallback(method, name));
             }
         }
         checked.values().stream().flatMap(List::stream).findAny().ifPresent(this::requireLocks);
@@ -73,11 +75,27 @@ final class WithLockCheck implements BeanPostProcessor, PriorityOrdered, SmartIn
         });
     }
 
+    private void requireNoCallback(Method method, String bean) {
+        if (beans.containsBeanDefinition(bean)) {
+            BeanDefinition definition = beans.getMergedBeanDefinition(bean);
+            if (method.getName().equals(definition.getInitMethodName())
+                    || method.getName().equals(definition.getDestroyMethodName())) {
+                throw new IllegalStateException(LockedMethod.describe(method) + ": " + LockedMethod.LIFECYCLE_CALLBACK);
+            }
+        }
+    }
+
     private void requireLocks(Method method) {
-        locks = Optional.ofNullable(beans.getBeanProvider(BlockingLocks.class).getIfUnique());
+        // A test registers its mock of the client too late for the conditions of the auto-configuration.
+        locks = unique(BlockingLocks.class)
+                .or(() -> unique(BlockingClient.class).map(ClientLocks::of));
         if (locks.isEmpty()) {
             throw new IllegalStateException(LockedMethod.describe(method) + ": no client (expected: "
                     + ClientProperties.PREFIX + ".members, or one bean of BlockingClient or BlockingLocks)");
         }
+    }
+
+    private <T> Optional<T> unique(Class<T> type) {
+        return Optional.ofNullable(beans.getBeanProvider(type).getIfUnique());
     }
 }

@@ -356,7 +356,7 @@ public final class HolderLocks implements Locks, ScopedLocks {
                 closed = Optional.of(stopSingletons(SingletonVerticle::closedOrAbandoned)
                         .compose(stopped -> scopes.close())
                         .compose(over -> scopes.within(LEAVE_TIMEOUT, left))
-                        .onComplete(over -> blocking.close()));
+                        .onComplete(over -> blocking.onClosed()));
             }
             return closed.get();
         });

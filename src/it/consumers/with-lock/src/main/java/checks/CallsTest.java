@@ -9,6 +9,7 @@ import dev.carabiner.LeasedLock;
 import dev.carabiner.LockException;
 import dev.carabiner.spring.CurrentLease;
 import dev.carabiner.spring.WithLock;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -77,6 +78,12 @@ class CallsTest {
         @WithLock(value = "calls/#{#id}", waitFor = "0s")
         public void secured(String id) {}
 
+        @Transactional
+        @WithLock(value = "calls/checked", waitFor = "1m")
+        public void loseAndThrow() throws IOException {
+            throw new IOException(lose().toString());
+        }
+
         @Async
         @WithLock(value = "calls/#{#id}", waitFor = "1m")
         public CompletableFuture<Boolean> later(String id) {
@@ -118,6 +125,20 @@ class CallsTest {
         assertThatThrownBy(() -> locked.plain("lost", () -> {
             throw new ArithmeticException(lose().toString());
         })).isInstanceOf(ArithmeticException.class);
+        assertThatThrownBy(locked::loseAndThrow).isInstanceOf(IOException.class);
+    }
+
+    @Test
+    void loss_afterACommit_failsNoLaterRead() {
+        TransactionTemplate reads = new TransactionTemplate(transactions.getTransactionManager());
+        reads.setReadOnly(true);
+
+        Object result = locked.plain("read", () -> {
+            transactions.executeWithoutResult(open -> {});
+            return reads.execute(open -> lose());
+        });
+
+        assertThat(result).isEqualTo("result");
     }
 
     @Test
@@ -163,10 +184,12 @@ class CallsTest {
     @Test
     void callersTransaction_withTheProperty_isPermitted() {
         Contexts.WITHOUT_CLIENT.withPropertyValues("carabiner.with-lock.allow-in-transaction=true")
-                .withInitializer(context -> context.getBeanFactory().registerSingleton("locks", locks))
+                .withBean(BlockingLocks.class, () -> locks)
                 .withBean(Locked.class)
                 .run(context -> transactions.executeWithoutResult(open ->
                         assertThat(context.getBean(Locked.class).plain("test", () -> "ran")).isEqualTo("ran")));
+
+        assertThat(locked.plain("test", () -> "still open")).as("the locks, after that context").isEqualTo("still open");
     }
 
     @Test

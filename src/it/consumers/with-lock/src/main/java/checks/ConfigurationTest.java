@@ -86,6 +86,12 @@ class ConfigurationTest {
     }
 
     @Test
+    void ownClient_thatIsLazy_staysSo() {
+        WITHOUT_CLIENT.withBean("own", BlockingClient.class, () -> mock(BlockingClient.class), bean -> bean.setLazyInit(true))
+                .run(context -> assertThat(context.getBeanFactory().containsSingleton("own")).isFalse());
+    }
+
+    @Test
     void client_neverGivesUpItsCredential(CapturedOutput output) throws Exception {
         HttpServer member = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         member.createContext("/", request -> request.sendResponseHeaders(401, -1));

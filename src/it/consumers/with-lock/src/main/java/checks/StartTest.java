@@ -23,8 +23,10 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.core.Ordered;
 import org.springframework.retry.annotation.EnableRetry;
 import org.springframework.retry.annotation.Retryable;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.event.TransactionalEventListener;
 
 /** No annotated method runs unlocked in silence. */
 class StartTest {
@@ -35,7 +37,8 @@ class StartTest {
             Private       | private
             Static        | static
             Final         | final
-            Initializing  | @PostConstruct
+            Initializing  | lifecycle callback
+            Listening     | @Async too
             Suspending    | suspends
             Publishing    | returns Publisher
             Deferring     | returns CompletableFuture
@@ -77,6 +80,14 @@ class StartTest {
     }
 
     @Test
+    void methodThatSpringCallsWithoutItsProxy_failsTheStart() {
+        withMock.withBean(Plain.class, Plain::new, bean -> bean.setInitMethodName("run"))
+                .run(context -> assertThat(context).getFailure().hasMessageContaining("lifecycle callback"));
+        withMock.withAllowCircularReferences(true).withBean(CircularJob.class)
+                .run(context -> assertThat(context).getFailure().hasStackTraceContaining("@Scheduled in a bean with a circular"));
+    }
+
+    @Test
     void applicationWithoutTheAnnotation_getsNoProxy() {
         WITHOUT_CLIENT.run(context -> assertThat(context.getBeansOfType(Object.class).values())
                 .noneMatch(bean -> AopUtils.isAopProxy(bean) || bean instanceof AbstractAutoProxyCreator));
@@ -107,6 +118,18 @@ class StartTest {
         public void runOnSelf() {
             self.run();
         }
+    }
+
+    static class CircularJob extends Circular {
+        @Override
+        @Scheduled(fixedDelay = 1_000)
+        public void run() {}
+    }
+
+    static class Listening {
+        @TransactionalEventListener
+        @WithLock(value = "a", waitFor = "0s")
+        void run(String event) {}
     }
 
     static class Private {

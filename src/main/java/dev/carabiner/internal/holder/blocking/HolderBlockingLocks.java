@@ -54,8 +54,11 @@ public final class HolderBlockingLocks implements BlockingLocks {
         return shared.threads();
     }
 
-    /** Wakes the blocked threads with a failure, and shuts down the threads of loss listeners. */
-    public void close() {
+    /**
+     * Wakes the blocked threads with a failure, and shuts down the threads of loss listeners. Spring
+     * would call a method named {@code close} on a bean, while jobs still run.
+     */
+    public void onClosed() {
         shared.threads().close();
         shared.listeners().close();
     }
