@@ -1,0 +1,158 @@
+"""Keeps one socket open, to one member after another."""
+
+import asyncio
+import contextlib
+import math
+import time
+from collections.abc import Callable
+from datetime import datetime
+
+from ._dial import Round
+from ._errors import AccessError, CarabinerError, Json, Outcome, failure
+from ._runtime import backoff, chance, log, now
+from ._secrets import Secrets
+from ._settings import Address, Settings
+from ._socket import Socket
+
+# Silence is counted in ticks, so that a stall of this process is not blamed on the member.
+_TICK_INTERVAL = 0.25
+_PING_TICKS = 5
+_SILENCE_TICKS = 13
+_PROBE_INTERVAL = 1
+_PROBE_TIMEOUT = 3
+_BURST_LIMIT = 200  # With more pending requests, a member that has a quorum may be late.
+_CLOSE_DELAY = 1  # An abandoned socket stays open until its waits have reached the next member (R3).
+_STABLE_PERIOD = 1
+_DISCOVERY_LIMIT = 64
+
+
+class Link:
+    """Owned by the client's thread."""
+
+    def __init__(self, settings: Settings) -> None:
+        self.socket: Socket | None = None
+        self.open_sockets: set[Socket] = set()
+        self.failure = failure("unavailable", f"no response from {', '.join(map(str, settings.addresses))}")
+        self.refused_at = -math.inf  # When the client read the secrets that all members have refused.
+        self.loss_listeners: dict[str, Callable[[int], None]] = {}  # By lease ID. They take the token.
+        self._users: dict[Callable[[], None], None] = {}  # In order, so that waits keep theirs at a failover.
+        self._needed = asyncio.Event()
+        self._settings = settings
+        self._discovered: list[Address] = []
+        self._cluster: str | None = None
+        self._secrets = Secrets(settings)
+        self._in_outage = False
+
+    def subscribe(self, wake: Callable[[], None]) -> None:
+        """Calls `wake` after each change of `socket` or `refused_at`."""
+        self._users[wake] = None
+        self._needed.set()
+
+    def unsubscribe(self, wake: Callable[[], None]) -> None:
+        del self._users[wake]
+        if not self._users:
+            self._needed.clear()
+
+    async def run(self) -> None:
+        left: Socket | None = None
+        pauses, was_brief = backoff(), False
+        while True:
+            socket = await self._connect(left.address if left else None)
+            if left:
+                asyncio.get_running_loop().call_later(_CLOSE_DELAY, left.close)
+            opened = now()
+            if socket:
+                await self._use(socket)
+            left, is_brief = socket, now() - opened < _STABLE_PERIOD
+            if not is_brief:
+                pauses = backoff()
+            elif was_brief or not socket:  # The end of one socket says nothing about the other members (R1).
+                await asyncio.sleep(next(pauses))
+                await self._needed.wait()
+            was_brief = is_brief
+
+    async def _connect(self, left: Address | None) -> Socket | None:
+        given, read_at = self._settings.addresses, now()
+        try:
+            attempts = Round(given, self._cluster, *await self._secrets.current())
+            read_at = self._secrets.read_at
+            socket = await attempts.run(chance.sample(given, len(given)) + self._discovered, left)
+        except CarabinerError as error:
+            if not self._in_outage:
+                log.warning("no connection: %s; the client keeps trying", error.message)
+            self.failure, self._in_outage = error, True
+            self.refused_at = read_at if isinstance(error, AccessError) else -math.inf
+            if isinstance(error, AccessError):
+                self._wake_users()
+            return None
+        self.refused_at, self._in_outage = -math.inf, False
+        return socket
+
+    async def _use(self, socket: Socket) -> None:
+        log.debug("connected to %s", socket.address)
+        self.socket = socket
+        self.open_sockets.add(socket)
+        socket.closed.add_done_callback(lambda _: self.open_sockets.remove(socket))
+        socket.on_event = self._on_event
+        self._cluster = socket.welcome.result()["cluster"]
+        self._discover(socket, socket.welcome.result())
+        self._wake_users()
+        refreshing = asyncio.create_task(self._refresh_credential(socket))
+        self.failure = failure("unavailable", await self._watch(socket))
+        refreshing.cancel()
+        log.info("%s", self.failure.message)
+        self.socket = None
+        self._wake_users()
+
+    def _wake_users(self) -> None:
+        for wake in self._users:
+            wake()
+
+    def _on_event(self, name: str, data: Json) -> None:
+        if name == "lock.lost" and (listener := self.loss_listeners.get(data["leaseId"])):
+            listener(data["token"])
+        elif name == "members" and self.socket:
+            self._discover(self.socket, data)
+
+    def _discover(self, socket: Socket, data: Json) -> None:
+        named = {socket.address}
+        for url in data.get("members", [])[:_DISCOVERY_LIMIT]:
+            with contextlib.suppress(ValueError):
+                named.add(Address.parse(url))
+        named.difference_update(self._settings.addresses)
+        self._discovered = [member for member in named if self._settings.may_discover(member, socket.address)]
+        chance.shuffle(self._discovered)
+
+    async def _watch(self, socket: Socket) -> str:
+        """Returns why to leave this member. One that is merely slow keeps the client, which would add load (R3)."""
+        probe: asyncio.Future[Outcome] | None = None
+        probed = -math.inf
+        while True:
+            await asyncio.wait([socket.closed], timeout=_TICK_INTERVAL)
+            if socket.closed.done():
+                return socket.closed.result().message
+            socket.quiet_ticks += 1
+            if socket.quiet_ticks == _PING_TICKS:
+                socket.call("ping", {})
+            if socket.quiet_ticks >= _SILENCE_TICKS:
+                return f"{socket.address} is silent"
+            if socket.owing_for() < _PROBE_INTERVAL:
+                probe = None
+            elif now() >= socket.overdue_at and len(socket.pending) <= _BURST_LIMIT:
+                return f"{socket.address} serves no request"
+            elif probe and not probe.done():
+                if now() - probed >= _PROBE_TIMEOUT:
+                    return f"{socket.address} is stuck"
+            elif probe and isinstance(health := probe.result(), CarabinerError) and health.details.get("noQuorum"):
+                return f"{socket.address}: {health.message}"
+            elif now() - probed >= _PROBE_INTERVAL and socket.offers("cluster.health"):
+                probe, probed = socket.call("cluster.health", {}), now()
+
+    async def _refresh_credential(self, socket: Socket) -> None:
+        """Presents a new credential halfway to each expiry (A2). If that fails, the member closes the socket."""
+        while callable(self._settings.credential) and (expires := socket.identity.get("expires")):
+            left = datetime.fromisoformat(expires[:19] + "+00:00").timestamp() - time.time()
+            await asyncio.sleep(max(0.5, left / 2) if left > -5 else 30)  # Long past: the clock here is ahead.
+            token, _ = await self._secrets.current()
+            if not isinstance(identity := await socket.call("auth", {"token": token}), CarabinerError):
+                socket.identity = identity

@@ -1,0 +1,112 @@
+"""The clock, the identity of the process, and the ways between threads."""
+
+import _thread
+import asyncio
+import contextlib
+import functools
+import logging
+import os
+import random
+import sys
+import time
+from collections import deque
+from collections.abc import Callable, Iterator
+from typing import TypeVar
+
+T = TypeVar("T")
+
+log = logging.getLogger("carabiner_client")
+
+# Not the shared generator, which applications seed to repeat their results.
+chance = random.SystemRandom()
+
+# A clock that also runs while the machine sleeps (H5).
+now: Callable[[], float]
+if sys.platform == "linux":
+    now = functools.partial(time.clock_gettime, time.CLOCK_BOOTTIME)
+elif sys.platform == "darwin":
+    now = functools.partial(time.clock_gettime, time.CLOCK_MONOTONIC)
+else:
+    now = time.monotonic
+
+_forks = 0
+
+
+def _count_fork() -> None:
+    global _forks
+    _forks += 1
+
+
+if hasattr(os, "register_at_fork"):
+    os.register_at_fork(after_in_child=_count_fork)
+
+
+def this_process() -> tuple[int, int]:
+    """A descendant may get the ID of a dead ancestor, and native code may fork without Python's hooks."""
+    return os.getpid(), _forks
+
+
+def backoff() -> Iterator[float]:
+    """Yields pauses that double up to 2 s, so that even a caller without a wait sees a further try."""
+    longest = 0.1
+    while True:
+        yield chance.uniform(longest / 2, longest)
+        longest = min(2 * longest, 2)
+
+
+def settle(future: asyncio.Future[T], value: T) -> None:
+    if not future.done():
+        future.set_result(value)
+
+
+async def off_loop(function: Callable[[], T]) -> T:
+    """Runs a function that may block. Unlike `asyncio.to_thread`, this works after the main thread has ended."""
+    loop = asyncio.get_running_loop()
+    done: asyncio.Future[T | Exception] = loop.create_future()
+
+    def run() -> None:
+        outcome: T | Exception
+        try:
+            outcome = function()
+        except Exception as error:
+            outcome = error
+        except BaseException as error:  # Such as SystemExit, which would end the loop.
+            outcome = RuntimeError(repr(error))
+        with contextlib.suppress(RuntimeError):  # The client has closed.
+            loop.call_soon_threadsafe(settle, done, outcome)
+
+    try:
+        _thread.start_new_thread(run, ())  # Under gevent, Thread.start would let the application run inside our loop.
+    except RuntimeError:  # Python starts no thread while it exits.
+        run()
+    outcome = await done
+    if isinstance(outcome, Exception):
+        raise outcome
+    return outcome
+
+
+class Mailbox:
+    """Calls into a loop from other threads, with one wake-up for a burst. It takes no lock, so `__del__` may post."""
+
+    def __init__(self, loop: asyncio.AbstractEventLoop | None = None) -> None:
+        self.loop = loop
+        self._calls: deque[Callable[[], object]] = deque()
+        self._woken = False
+
+    def post(self, call: Callable[[], object]) -> None:
+        self._calls.append(call)
+        if self.loop and not self._woken:
+            try:
+                self._woken = True
+                self.loop.call_soon_threadsafe(self.drain)
+            except RuntimeError:  # The loop has closed.
+                self._woken = False
+                self._calls.clear()
+            except BaseException:  # After an interrupt, the next post must wake the loop.
+                self._woken = False
+                raise
+
+    def drain(self) -> None:
+        self._woken = False
+        while self._calls:
+            self._calls.popleft()()

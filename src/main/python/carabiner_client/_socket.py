@@ -1,0 +1,184 @@
+"""One WebSocket to one member, with responses matched to their requests.
+
+It uses the Sans-I/O layer of `websockets`, so that a burst of requests takes one write. That layer also has
+no proxies, redirects, pings or compression of its own.
+"""
+
+import asyncio
+import itertools
+import json
+import math
+import ssl
+from collections.abc import Callable
+from typing import cast
+
+from websockets.client import ClientProtocol
+from websockets.frames import Frame, Opcode
+from websockets.http11 import Response
+from websockets.protocol import State
+from websockets.typing import Subprotocol
+from websockets.uri import parse_uri
+
+from ._errors import CarabinerError, Json, Outcome, failure, parse_failure
+from ._runtime import log, now, settle
+from ._settings import Address
+
+# How long a member may fail to serve a request before the client tries another one.
+PATIENCE = 6.0
+_FORGETTING_DELAY = 4.5  # Longer than a retry takes to be refused again.
+
+_SUBPROTOCOLS = [Subprotocol("carabiner.v1"), Subprotocol("carabiner.members")]
+_RESPONSE_BYTES_LIMIT = 32 << 20
+_MOVED = 4000  # The close code with which a member keeps all leases.
+_REFUSALS = {401: "unauthenticated", 403: "forbidden"}
+_CONNECTION_OPS = ("auth", "ping", "cluster.health")
+
+# At the level DEBUG, websockets logs each frame, and so the credential.
+_frame_log = log.getChild("frames")
+_frame_log.setLevel("INFO")
+
+encode = json.JSONEncoder(separators=(",", ":"), allow_nan=False).encode
+
+
+def connection_failure(address: Address, cause: Exception | None) -> CarabinerError:
+    """A failure of TLS counts as a refusal, unless the connection has merely ended."""
+    ended = isinstance(cause, ssl.SSLEOFError | ssl.SSLZeroReturnError | ssl.SSLSyscallError)
+    code = "unauthenticated" if isinstance(cause, ssl.SSLError) and not ended else "unavailable"
+    return failure(code, f"{address}: {str(cause or '') or 'the connection has ended'}")
+
+
+class Socket(asyncio.Protocol):
+    """Owned by the client's thread."""
+
+    def __init__(self, address: Address) -> None:
+        self._loop = asyncio.get_running_loop()
+        self.address = address
+        self.transport: asyncio.Transport | None = None
+        self.hello: asyncio.Future[Json] = self._loop.create_future()
+        self.welcome: asyncio.Future[Json] = self._loop.create_future()
+        self.closed: asyncio.Future[CarabinerError] = self._loop.create_future()
+        self.on_event: Callable[[str, Json], None] = lambda name, data: None
+        self.identity: Json = {}  # The result of `auth`.
+        self.pending: dict[int, tuple[str, Callable[[Outcome], None]]] = {}
+        self.quiet_ticks = 0
+        # Since when the member owes a useful response, and when that is overdue.
+        self._owes_since = self.overdue_at = math.inf
+        self._expected_at = -math.inf
+        self._protocol = ClientProtocol(
+            parse_uri(str(address)), subprotocols=_SUBPROTOCOLS, max_size=_RESPONSE_BYTES_LIMIT, logger=_frame_log
+        )
+        self._ids = itertools.count(1)
+        self._fragments = bytearray()
+        self._flushing = False
+
+    @property
+    def frame_bytes(self) -> int:
+        return int(self.hello.result()["frame"])
+
+    def offers(self, feature: str) -> bool:
+        return feature in self.welcome.result().get("features", ())
+
+    def send(self, op: str, args: Json, respond: Callable[[Outcome], None]) -> int:
+        """Returns the key in `pending`. `respond` is never called if the socket ends first."""
+        request_id = next(self._ids)
+        message = encode({"id": request_id, "op": op, "args": args}).encode()
+        if len(message) > self.frame_bytes:
+            respond(failure("too_large", f"{op}: {len(message)} bytes (expected: at most {self.frame_bytes})"))
+        elif self._protocol.state is State.OPEN:
+            self.pending[request_id] = op, respond
+            self._protocol.send_text(message)
+            if not self._flushing:
+                self._flushing = True
+                self._loop.call_soon(self._flush)
+        return request_id
+
+    def call(self, op: str, args: Json) -> asyncio.Future[Outcome]:
+        response: asyncio.Future[Outcome] = self._loop.create_future()
+        self.send(op, args, lambda outcome: settle(response, outcome))
+        return response
+
+    def expect_service(self, within: float = PATIENCE) -> None:
+        self._owes_since = min(self._owes_since, now())
+        self.overdue_at = min(self.overdue_at, now() + within)
+        self._expected_at = now()
+
+    def owing_for(self) -> float:
+        """Returns for how long the member has served nothing. A refusal is forgotten once only waits are open."""
+        if self._owes_since <= self._expected_at < now() - _FORGETTING_DELAY and all(
+            op in ("lock.acquire", *_CONNECTION_OPS) for op, _ in self.pending.values()
+        ):
+            self._owes_since = self.overdue_at = math.inf
+        return max(0, now() - self._owes_since)
+
+    def close(self) -> None:
+        if self._protocol.state is State.OPEN:
+            self._protocol.send_close(_MOVED)
+        self._end("unavailable", "the client has closed the socket")
+
+    def connection_made(self, transport: asyncio.BaseTransport) -> None:
+        self.transport = cast(asyncio.Transport, transport)
+        self._protocol.send_request(self._protocol.connect())
+        self._flush()
+
+    def connection_lost(self, exc: Exception | None) -> None:
+        settle(self.closed, connection_failure(self.address, exc))
+        self._abort()  # Otherwise Python 3.10 warns of an unclosed transport.
+
+    def data_received(self, data: bytes) -> None:
+        self.quiet_ticks = 0
+        self._protocol.receive_data(data)
+        try:
+            for event in self._protocol.events_received():
+                if isinstance(event, Frame):
+                    self._on_frame(event)
+                elif isinstance(event, Response) and event.status_code != 101:
+                    reason = f"handshake refused with {event.status_code}: {bytes(event.body[:300])!r}"
+                    self._end(_REFUSALS.get(event.status_code, "unavailable"), reason)
+        except (ValueError, LookupError, TypeError, AttributeError) as error:
+            self._end("unavailable", f"an invalid message: {error!r:.200}")
+        if cause := self._protocol.handshake_exc or self._protocol.close_rcvd or self._protocol.parser_exc:
+            self._end("unavailable", f"closed: {cause}")
+        self._flush()
+
+    def _on_frame(self, frame: Frame) -> None:
+        if frame.opcode not in (Opcode.TEXT, Opcode.CONT):
+            return
+        self._fragments += frame.data
+        if frame.fin:
+            message = json.loads(self._fragments.decode())
+            self._fragments.clear()
+            match message.get("event"):
+                case None:
+                    self._on_response(message)
+                case "hello":
+                    settle(self.hello, message["data"])
+                case "welcome":
+                    settle(self.welcome, message["data"])
+                case name:
+                    self.on_event(name, message.get("data", {}))
+
+    def _on_response(self, message: Json) -> None:
+        if message["id"] not in self.pending:
+            return
+        op, respond = self.pending.pop(message["id"])
+        if op not in _CONNECTION_OPS:
+            if message["ok"] or message["error"]["code"] not in ("unavailable", "internal"):
+                self._owes_since = self.overdue_at = math.inf
+            else:
+                self.expect_service()
+        respond(message["result"] if message["ok"] else parse_failure(message["error"]))
+
+    def _flush(self) -> None:
+        self._flushing = False
+        if self.transport and (data := b"".join(self._protocol.data_to_send())):
+            self.transport.write(data)
+
+    def _end(self, code: str, reason: str) -> None:
+        settle(self.closed, failure(code, f"{self.address}: {reason}"))
+        self._flush()
+        self._abort()  # A frozen member would never complete an orderly close.
+
+    def _abort(self) -> None:
+        if self.transport:
+            self.transport.abort()
+            self.transport = None
