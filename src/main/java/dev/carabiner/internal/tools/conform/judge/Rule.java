@@ -9,7 +9,7 @@ public enum Rule {
     A3("a refused credential is sent again only with back-off"),
     L1("each acquire has a new lease id"),
     L2("a request with an unknown outcome is retried or canceled"),
-    L3("a retry has the remaining wait"),
+    L3("retries last for the remaining wait"),
     L4("an acquire that was given up leaves nothing behind"),
     L5("release and cancel are retried until they get a response"),
     H1("a lease counts from the sending of the request"),
