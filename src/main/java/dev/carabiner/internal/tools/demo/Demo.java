@@ -11,6 +11,7 @@ import java.util.Optional;
 public final class Demo {
     private final PrintWriter out;
     private final Palette palette;
+    private final DashboardScene dashboard = new DashboardScene();
     private Future<DemoCluster> cluster = Future.failedFuture("not started");
     private Optional<Outside> outside = Optional.empty();
 
@@ -52,11 +53,14 @@ public final class Demo {
         return cluster.compose(started -> new EntityScene(out, palette).play(started.members()));
     }
 
-    /** Prints what the user can try with the members while they are up. */
+    /** Keeps the members busy, and prints what the user can try with them. */
     public void invite() {
+        dashboard.play(cluster.result().members());
         Carabiner first = cluster.result().members().get(0);
         Carabiner second = cluster.result().members().get(1);
         Carabiner third = cluster.result().members().get(2);
+        out.println(palette.strong("Workers now take turns at three locks. Watch them on the dashboard:"));
+        out.println("   " + first.http() + "/");
         out.println(palette.strong("The members stay up until Ctrl-C. Try them from another terminal:"));
         out.println("   curl -d '{\"ttl\": 60000}' " + first.http() + "/v1/locks/printer/acquire");
         out.println("   curl " + second.http() + "/v1/locks/printer");
@@ -66,6 +70,7 @@ public final class Demo {
 
     /** Closes everything that was started. May be called at any time. */
     public Future<Void> close() {
+        dashboard.stop();
         return outside.map(Outside::close)
                 .orElseGet(Future::succeededFuture)
                 .eventually(() -> cluster.compose(DemoCluster::close))

@@ -9,7 +9,6 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
@@ -65,7 +64,6 @@ final class DemoCluster {
         } catch (IOException noPorts) {
             throw new UncheckedIOException(noPorts);
         }
-        String name = "carabiner-demo-" + UUID.randomUUID();
         // The HTTP port keeps its default, so that each member takes the next free one
         // from 8080 on.
         return IntStream.range(0, SIZE)
@@ -74,7 +72,7 @@ final class DemoCluster {
                                 "name",
                                 "member-" + (i + 1),
                                 "cluster.name",
-                                name,
+                                "demo",
                                 "cluster.port",
                                 "0",
                                 "cluster.meshPort",

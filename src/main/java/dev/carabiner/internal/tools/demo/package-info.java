@@ -4,7 +4,7 @@
  * <p>May use {@code dev.carabiner}, {@code config}, {@code ring} and Vert.x. Entry class:
  * {@link Demo}.
  *
- * <p>Invariants: the workers use the locks only through the gateways, as outside programs would.
+ * <p>Invariants: the workers that count use only the gateways, as outside programs would.
  * The number that they increment has no protection of its own.
  *
  * <p>Glossary: a <b>scene</b> is one part of the demonstration; a <b>worker</b> adds one to the
