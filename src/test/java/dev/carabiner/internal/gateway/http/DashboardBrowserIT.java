@@ -204,6 +204,19 @@ class DashboardBrowserIT {
     }
 
     @Test
+    void shortList_afterOneSlowResponse_isReadAgainSoon() throws Exception {
+        open();
+
+        assertThat(browser.evaluate("""
+                await import('./dashboard/listing.js').then(({ lockSource }) => new Promise(resolve => {
+                  let calls = 0;
+                  const call = () => new Promise(respond => setTimeout(respond, 1500, { locks: [] }));
+                  lockSource({ call }, [''], '').onChange(() => ++calls === 2 && resolve('read again'));
+                  setTimeout(resolve, 25000, 'stale');
+                }))""")).isEqualTo("read again");
+    }
+
+    @Test
     void longestWait_leavesOutStandbys() throws Exception {
         open();
         browser.awaitText("glance", "47");

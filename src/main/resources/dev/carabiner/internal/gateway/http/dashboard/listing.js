@@ -10,6 +10,8 @@ const PAGE_SIZE = 500;
 const LOCKS_LIMIT = 50_000;
 /** The members shall not spend more than a twentieth of their time on an open page. */
 const COST = 20;
+/** A list up to this length is cheap, even if it was slow, as on a member that has just started. */
+const CHEAP_LIMIT = 100;
 
 /** @param {LockDocument} lock */
 const sinceOf = ({ holders }) => (holders.length > 0 ? Date.parse(holders[0].acquired) : Infinity);
@@ -43,8 +45,15 @@ export function lockSource(session, prefixes, part) {
     }
     return { locks, more: false };
   };
+  /** @param {number} took */
+  const pause = took => {
+    const listed = /** @type {{locks: LockDocument[]} | null} */ (source.value);
+    const isCheap = part === '' && listed !== null && listed.locks.length <= CHEAP_LIMIT
+      && listed.locks.every(lock => lock.holders.length <= CHEAP_LIMIT);
+    return Math.min(Math.max(1_000, isCheap ? 0 : COST * took), 30_000);
+  };
   /** @type {Source} */
-  const source = new Source(ask, (/** @type {number} */ took) => Math.min(Math.max(1_000, COST * took), 30_000));
+  const source = new Source(ask, pause);
   return source;
 }
 
