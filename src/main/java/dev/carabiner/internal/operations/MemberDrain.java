@@ -85,8 +85,11 @@ public final class MemberDrain {
 
     private static Member find(RingView view, DrainArgs args) {
         return view.member(args.name())
-                .orElseThrow(() -> new OperationFailure(
-                        ErrorCode.NOT_FOUND, "name: " + args.name() + " (expected: the name of a member)"));
+                .orElseThrow(
+                        () -> new OperationFailure(
+                                ErrorCode.NOT_FOUND,
+                                "name: " + args.name()
+                                        + " (expected: the name of a running member; one that has died or left needs no drain)"));
     }
 
     private Future<Void> forward(Member member) {

@@ -303,6 +303,18 @@ class InitCommandTest {
     }
 
     @Test
+    void otherMember_withTheMaskOfItsNetwork_isPointedOut() throws Exception {
+        Files.writeString(
+                root.resolve("other-members.txt"), "10.1.0.7/24\nfd01::7/64\n10.2.1.0/24\n10.3.0.7/32\n10.4.0.7\n");
+
+        assertThat(init(root, "").out())
+                .filteredOn(line -> line.contains("admits its whole network"))
+                .hasSize(2)
+                .asString()
+                .contains("10.1.0.7/24", "fd01::7/64");
+    }
+
+    @Test
     void remove_withANewHost_keepsThreeEntries_andPassesOnSharedEdits() throws Exception {
         for (String name : List.of("a", "b", "c")) {
             edit(name + "/carabiner.yaml", "  port: 8080", "  port: 8443\n  origins: [https://shop.example.org]");

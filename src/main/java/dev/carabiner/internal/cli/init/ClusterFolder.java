@@ -114,7 +114,7 @@ public final class ClusterFolder {
      * @throws IllegalArgumentException if the wish does not fit the folder. Nothing is written then
      */
     public Outcome complete(Wish wish) throws IOException, GeneralSecurityException, InterruptedException {
-        List<String> others = Firewall.readOthers(root.resolve(Firewall.OTHERS));
+        List<String> others = Firewall.readOthers(root.resolve(Firewall.OTHERS), findings);
         HostChange change = HostChange.of(listedHosts(wish.hosts(), others), wish.hosts(), wish.removed());
         List<Host> hosts = change.after().stream()
                 .filter(host -> known.containsKey(host) || wish.hosts().contains(host))

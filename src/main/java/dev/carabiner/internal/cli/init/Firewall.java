@@ -8,6 +8,7 @@ import dev.carabiner.config.Port;
 import dev.carabiner.internal.base.text.FileText;
 import io.netty.util.NetUtil;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -59,7 +60,7 @@ record Firewall(List<String> members) {
 
     private static final Pattern NETWORK = Pattern.compile("([0-9A-Fa-f:.]+)(?:/([1-9]\\d{0,2}))?");
 
-    static List<String> readOthers(Path file) throws IOException {
+    static List<String> readOthers(Path file, Findings findings) throws IOException {
         List<String> others = Files.exists(file)
                 ? FileText.of(Files.readAllBytes(file))
                         .text()
@@ -69,7 +70,19 @@ record Firewall(List<String> members) {
                         .toList()
                 : List.of();
         others.forEach(other -> require(isNetwork(other), file, other, "one IP address or network per line"));
+        others.stream().filter(Firewall::hasHostBits).forEach(other -> findings.notes()
+                .add(other + " in " + OTHERS + " admits its whole network. For that host alone, leave out "
+                        + other.substring(other.indexOf('/'))));
         return others;
+    }
+
+    /** The command {@code ip address} prints the address of a host in this form. */
+    private static boolean hasHostBits(String network) {
+        String[] parts = network.split("/", -1);
+        byte[] address = NetUtil.createByteArrayFromIpAddressString(parts[0]);
+        return parts.length == 2
+                && new BigInteger(1, address).getLowestSetBit()
+                        < address.length * Byte.SIZE - Integer.parseInt(parts[1]);
     }
 
     private static boolean isNetwork(String text) {
