@@ -357,7 +357,7 @@ final class Connection implements MemberSocket.Listener {
 
     private void drain(MemberSocket socket, LeavingEvent leaving) {
         socket.reportTo(user.leaving(leaving));
-        Timers.Timer unused = timers.after(DRAIN_TIMEOUT, () -> socket.end(CloseReason.LEAVING));
+        timers.after(DRAIN_TIMEOUT, () -> socket.end(CloseReason.LEAVING));
         moveOn(socket, CloseReason.LEAVING);
     }
 

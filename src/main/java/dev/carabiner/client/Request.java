@@ -240,19 +240,17 @@ final class Request {
         if (args.getValue(AcquireArgs.HOLDING) instanceof JsonArray holding) {
             // These leases only help to name a deadlock, and must not fail the acquire.
             JsonObject fewer = args.copy();
-            for (int count = holding.size();
-                    text.getBytes(StandardCharsets.UTF_8).length > holdingBytes
-                            && fewer.remove(AcquireArgs.HOLDING) != null;
-                    count /= 2) {
-                text = encoded(
-                        id,
-                        count < 2
-                                ? fewer
-                                : fewer.put(
-                                        AcquireArgs.HOLDING,
-                                        new JsonArray(holding.stream()
-                                                .limit(count / 2)
-                                                .toList())));
+            int kept = holding.size();
+            while (text.getBytes(StandardCharsets.UTF_8).length > holdingBytes
+                    && fewer.containsKey(AcquireArgs.HOLDING)) {
+                kept /= 2;
+                fewer.remove(AcquireArgs.HOLDING);
+                if (kept > 0) {
+                    fewer.put(
+                            AcquireArgs.HOLDING,
+                            new JsonArray(holding.stream().limit(kept).toList()));
+                }
+                text = encoded(id, fewer);
             }
         }
         length = text.length();

@@ -1,11 +1,13 @@
 package dev.carabiner.cluster;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
 import dev.carabiner.client.ClientHealth;
 import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.hazelcast.HazelcastCluster;
 import io.vertx.core.Future;
+import io.vertx.core.eventbus.EventBusOptions;
 
 /**
  * Joins Vert.x to a cluster. Unlike the manager that it extends, it serves {@code getLock} from the
@@ -81,5 +83,39 @@ public final class CarabinerClusterManager extends HazelcastCluster {
     @Override
     public Future<ClientHealth> checkHealth() {
         return super.checkHealth();
+    }
+
+    /**
+     * Adds what {@code cluster.tls} requires to {@code eventBus}, and returns it: TLS with
+     * certificates on both sides. A cluster manager cannot do that by itself, as the event bus
+     * exists before it does. If {@code cluster.tls} is set and this method was not called, joining
+     * fails. If {@code cluster.tls} is not set, this method changes nothing.
+     */
+    @Override
+    @CanIgnoreReturnValue
+    public EventBusOptions secured(EventBusOptions eventBus) {
+        return super.secured(eventBus);
+    }
+
+    /**
+     * Returns a new copy of the configuration that this manager uses if it is given none: the
+     * application's {@code cluster.xml}, or else what Carabiner's settings say, without multicast.
+     * Change it, and pass it to {@link #setConfig}. Members find each other as they would have,
+     * unless you turn on a discovery of Hazelcast in it.
+     */
+    @Override
+    public Config loadConfig() {
+        return super.loadConfig();
+    }
+
+    /**
+     * Uses this configuration, as the constructor that takes one does. Has no effect on a Hazelcast
+     * that the application has started.
+     *
+     * @throws IllegalStateException if a Vert.x has this manager already
+     */
+    @Override
+    public void setConfig(Config config) {
+        super.setConfig(config);
     }
 }

@@ -40,7 +40,6 @@ import dev.carabiner.internal.consensus.voters.VoterPlan;
 import dev.carabiner.internal.ports.Distances;
 import dev.carabiner.internal.ports.MemberBus;
 import dev.carabiner.internal.ports.Register;
-import dev.carabiner.internal.ports.Timers;
 import io.microraft.model.message.RaftMessage;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -445,7 +444,7 @@ public final class Consensus {
         if (closed) {
             return;
         }
-        Timers.Timer unused = environment.timers().within(TICK_INTERVAL, this::tick);
+        environment.timers().within(TICK_INTERVAL, this::tick);
         long now = now();
         others.liveness().onAnnounced(self, departure.votingStatus(), true, now);
         storage.seat()

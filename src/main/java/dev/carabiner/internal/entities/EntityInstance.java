@@ -31,7 +31,7 @@ final class EntityInstance {
     private @Nullable InstanceScope scope;
     private @Nullable EntityMessage handling;
     private @Nullable Step step;
-    private Rooms.Room room = Rooms.Room.NONE;
+    private InstanceLimit.Room room = InstanceLimit.Room.NONE;
 
     /** That of the deepest message since the instance was idle. Such a message waits for each step. */
     private int depth;
@@ -95,7 +95,7 @@ final class EntityInstance {
         }
     }
 
-    void gotRoom(Rooms.Room given) {
+    void gotRoom(InstanceLimit.Room given) {
         room = given;
         wake();
     }
@@ -166,7 +166,7 @@ final class EntityInstance {
     private boolean mustClose() {
         return evicted
                 || partition.isEnding()
-                || (mailbox == null && room == Rooms.Room.LENT)
+                || (mailbox == null && room == InstanceLimit.Room.LENT)
                 || (scope != null && scope.isEnding() && (hasRun || mailbox == null))
                 || livesOnlyForTimers();
     }
@@ -193,7 +193,7 @@ final class EntityInstance {
             } else {
                 runTimer((InstanceScope.Task) first);
             }
-        } else if (waiting != null && room != Rooms.Room.NONE) {
+        } else if (waiting != null && room != InstanceLimit.Room.NONE) {
             load(waiting.element());
         } else {
             rest();
@@ -295,8 +295,8 @@ final class EntityInstance {
     }
 
     private void leaveRoom() {
-        Rooms.Room had = room;
-        room = Rooms.Room.NONE;
+        InstanceLimit.Room had = room;
+        room = InstanceLimit.Room.NONE;
         pool.rooms.left(this, had);
     }
 

@@ -78,7 +78,7 @@ final class EntityRoutes {
     private void askAll() {
         searching = needed.getAsBoolean();
         if (searching) {
-            var unused = ports.timers().after(backoff.next(), this::askAll);
+            ports.timers().after(backoff.next(), this::askAll);
             ports.ring().get().members().forEach(member -> ask(member.id()));
         }
     }

@@ -277,7 +277,7 @@ public final class EntitySender {
             send(queue, call, route, leftMillis(call));
         } else {
             // In a task of its own, because the caller may send again.
-            var unused = ports.timers()
+            ports.timers()
                     .after(
                             Duration.ZERO,
                             () -> refuse(

@@ -1,7 +1,6 @@
 package dev.carabiner.internal.entities;
 
 import dev.carabiner.Lease;
-import dev.carabiner.internal.ports.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
@@ -116,7 +115,7 @@ final class HostedPartition {
                 instances.values().stream().flatMap(instance -> instance.step().stream()),
                 now - pool.closedForStopNanos < ADVANCE_NANOS,
                 now);
-        Timers.Timer unused = pool.ports.timers().after(TICK_INTERVAL, () -> tick(stopping));
+        pool.ports.timers().after(TICK_INTERVAL, () -> tick(stopping));
         if (stopping.isOpen()) {
             whileBlocked.run();
         } else if (wasOpen) {

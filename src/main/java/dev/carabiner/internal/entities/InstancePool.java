@@ -22,7 +22,7 @@ final class InstancePool {
     private static final int SWEEP_LIMIT = 1_000;
 
     final EntityHost.Ports ports;
-    final Rooms rooms;
+    final InstanceLimit rooms;
     final TroubleLog log;
     final OpenSteps steps;
     private final int maxWaiting;
@@ -38,7 +38,7 @@ final class InstancePool {
 
     InstancePool(EntityOptions options, EntityHost.Ports ports) {
         this.ports = ports;
-        this.rooms = new Rooms(options.maxInstances());
+        this.rooms = new InstanceLimit(options.maxInstances());
         this.log = new TroubleLog(ports.timers());
         this.steps = new OpenSteps(ports, log);
         this.maxWaiting = options.maxWaiting();
@@ -90,7 +90,7 @@ final class InstancePool {
 
     private void sweepAfter(Duration delay) {
         sweeping = true;
-        var unused = ports.timers().after(delay, this::sweep);
+        ports.timers().after(delay, this::sweep);
     }
 
     private void sweep() {

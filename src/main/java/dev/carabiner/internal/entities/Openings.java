@@ -8,15 +8,16 @@ import java.util.Map;
 /**
  * What a host tells a sender: the partitions for which it takes messages.
  *
- * @param count of all partitions
+ * @param count the number of all partitions, open or not
  * @param byPartition the opening of each one that is open
  */
 public record Openings(int count, Map<Integer, Opening> byPartition) {
     /**
-     * The time in which a partition takes messages.
+     * One period in which a partition takes messages at this host, from its start to its stop.
      *
      * @param number differs from that of any other opening of this member
-     * @param leastDepth above 0 if the partition is stopping, and takes only calls that are so deep
+     * @param leastDepth 0 while the partition runs. One that is stopping takes only calls between
+     *     entities that are nested at least this deep
      */
     public record Opening(long number, int leastDepth) {}
 

@@ -15,7 +15,7 @@ public final class Step {
     final Kind kind;
 
     final long beganNanos;
-    private final Rooms rooms;
+    private final InstanceLimit rooms;
     private final int depth;
     private int openCalls;
     private long waitingSinceNanos;
@@ -41,7 +41,7 @@ public final class Step {
     }
 
     /** @param depth that of the deepest message that waits for the step */
-    Step(Kind kind, int depth, long beganNanos, Rooms rooms) {
+    Step(Kind kind, int depth, long beganNanos, InstanceLimit rooms) {
         this.kind = kind;
         this.depth = depth;
         this.beganNanos = beganNanos;
@@ -57,7 +57,7 @@ public final class Step {
         return Math.min(depth, DEPTH_LIMIT - 1) + 1;
     }
 
-    boolean isIn(Rooms host) {
+    boolean isIn(InstanceLimit host) {
         return rooms == host;
     }
 

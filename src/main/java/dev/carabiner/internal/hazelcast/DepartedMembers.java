@@ -67,7 +67,7 @@ final class DepartedMembers {
 
     private void tick() {
         if (!mesh.isClosed()) {
-            var unused = new ContextTimers(mesh.context()).within(REFRESH_INTERVAL, this::tick);
+            new ContextTimers(mesh.context()).within(REFRESH_INTERVAL, this::tick);
             refresh();
         }
     }

@@ -89,8 +89,7 @@ final class GatewayRoutes implements RegistrationListener {
 
     private void refresh(Mesh mesh, Cluster cluster, HazelcastCluster manager) {
         if (!mesh.isClosed()) {
-            var unused =
-                    new ContextTimers(mesh.context()).within(REFRESH_INTERVAL, () -> refresh(mesh, cluster, manager));
+            new ContextTimers(mesh.context()).within(REFRESH_INTERVAL, () -> refresh(mesh, cluster, manager));
             noteConnections(mesh, cluster);
             readAhead(cluster, manager);
         }

@@ -124,12 +124,6 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
         return known;
     }
 
-    /**
-     * Adds what {@code cluster.tls} requires to {@code eventBus}, and returns it: TLS with
-     * certificates on both sides. A cluster manager cannot do that by itself, as the event bus
-     * exists before it does. If {@code cluster.tls} is set and this method was not called, joining
-     * fails. If {@code cluster.tls} is not set, this method changes nothing.
-     */
     @CanIgnoreReturnValue
     public EventBusOptions secured(EventBusOptions eventBus) {
         busSecured = true;
@@ -152,12 +146,6 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
         return futureOf(published -> super.setNodeInfo(info, published));
     }
 
-    /**
-     * Returns a new copy of the configuration that this manager uses if it is given none: the
-     * application's {@code cluster.xml}, or else what Carabiner's settings say, without multicast.
-     * Change it, and pass it to {@link #setConfig}. Members find each other as they would have,
-     * unless you turn on a discovery of Hazelcast in it.
-     */
     @Override
     public Config loadConfig() {
         ClusterSetup own = ClusterSetup.of(ownOptions.get(), file.get(), memberId);
@@ -165,12 +153,6 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
         return own.load(ownClasses);
     }
 
-    /**
-     * Uses this configuration, as the constructor that takes one does. Has no effect on a Hazelcast
-     * that the application has started.
-     *
-     * @throws IllegalStateException if a Vert.x has this manager already
-     */
     @Override
     public void setConfig(Config config) {
         if (vertx != null) {

@@ -43,7 +43,7 @@ final class JointStop {
                         other.notices().map(notices -> notices.get(NOTICE)).orElse(""))
                 .toList();
         if (others.contains(HOLDING) && !others.contains("") && System.nanoTime() - deadlineNanos < 0) {
-            var unused = new ContextTimers(mesh.context()).after(POLL_INTERVAL, () -> poll(mesh, deadlineNanos, done));
+            new ContextTimers(mesh.context()).after(POLL_INTERVAL, () -> poll(mesh, deadlineNanos, done));
         } else {
             done.complete();
         }

@@ -62,7 +62,7 @@ final class MeshNodes {
         if (mesh.isClosed()) {
             return;
         }
-        var unused = new ContextTimers(mesh.context()).within(REFRESH_INTERVAL, this::refresh);
+        new ContextTimers(mesh.context()).within(REFRESH_INTERVAL, this::refresh);
         List<Member> others = tellMesh();
         if (reading.isComplete()) {
             // In turn, so that they block one worker at most.

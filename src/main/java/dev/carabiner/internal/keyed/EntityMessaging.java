@@ -179,7 +179,7 @@ public final class EntityMessaging implements Entities {
             Contexts.run(
                     context,
                     () -> {
-                        var unused = new ContextTimers(context).after(timeout, check);
+                        new ContextTimers(context).after(timeout, check);
                     },
                     () -> {});
             return response.future();

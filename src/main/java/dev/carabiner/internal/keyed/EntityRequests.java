@@ -101,7 +101,7 @@ public final class EntityRequests {
 
     private void forgetWhenIdle(String entity, Name name) {
         name.used = false;
-        var unused = new ContextTimers(context).after(IDLE_TIMEOUT, () -> {
+        new ContextTimers(context).after(IDLE_TIMEOUT, () -> {
             if (name.used || name.inFlight > 0) {
                 forgetWhenIdle(entity, name);
             } else {

@@ -49,7 +49,7 @@ final class FileReports {
                 && (own.tokenDigest().isPresent() || !own.certificates().isEmpty())) {
             surveys.tellAll(TOPIC, ownReport());
         }
-        Timers.Timer unused = timers.within(REPORT_INTERVAL, () -> report(surveys, ring, timers));
+        timers.within(REPORT_INTERVAL, () -> report(surveys, ring, timers));
     }
 
     private JsonObject ownReport() {

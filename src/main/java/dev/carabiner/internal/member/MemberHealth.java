@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 
 /**
  * Checks whether clients should be sent to a member that has joined. The member keeps its
- * {@link ReadyRecord} by checks of its own. A probe only reads the result, so it does not matter
+ * {@link ReadinessHistory} by checks of its own. A probe only reads the result, so it does not matter
  * when probes come, or whether any came before.
  */
 final class MemberHealth {
@@ -34,7 +34,7 @@ final class MemberHealth {
     private final Ticker ticker;
 
     /** Owned by the check in progress. */
-    private ReadyRecord ready = ReadyRecord.NEW;
+    private ReadinessHistory ready = ReadinessHistory.NEW;
 
     private volatile List<String> reasonsNotReady = List.of();
     private volatile long contactNanos;
@@ -58,7 +58,7 @@ final class MemberHealth {
         long now = ticker.nanoTime();
         ready = ready.after(finding.obstacles().isEmpty(), finding.othersWork(), now);
         reasonsNotReady = ready.reasonsNotReady(finding.obstacles(), now);
-        Timers.Timer unused = timers.within(CHECK_INTERVAL, () -> {
+        timers.within(CHECK_INTERVAL, () -> {
             if (!leaving.getAsBoolean()) {
                 find().onSuccess(next -> note(next, timers, leaving));
             }

@@ -169,8 +169,7 @@ final class HandshakePolicy {
                     + existing.remote() + " has this one)";
             refuse(newcomer, hello, taken);
         } else {
-            Timers.Timer unused =
-                    timers.after(PROBE_INTERVAL, () -> probe(existing, reads, newcomer, hello, sinceNanos));
+            timers.after(PROBE_INTERVAL, () -> probe(existing, reads, newcomer, hello, sinceNanos));
         }
     }
 }

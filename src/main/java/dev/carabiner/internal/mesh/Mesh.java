@@ -405,7 +405,7 @@ public final class Mesh implements MeshAccess {
     }
 
     private void scheduleTick(Duration interval) {
-        var unused = new ContextTimers(context).within(interval, () -> {
+        new ContextTimers(context).within(interval, () -> {
             if (!closed) {
                 scheduleTick(interval);
                 tick();

@@ -15,18 +15,18 @@ final class GatewayMeters implements GatewayObserver {
 
     private final MeterRegistry registry;
     private final Meters<Gateway, Meters<Op, Outcomes>> requests;
-    private final Meters<Gateway, Meters<ErrorCode, LateCounter>> refused;
+    private final Meters<Gateway, Meters<ErrorCode, LazyCounter>> refused;
     /** Prometheus misses the first counts of a late counter, so these few begin at 0. */
     private final Meters<ErrorCode, Counter> clusterFailures;
 
     private final Meters<ErrorCode, Counter> entityFailures;
     private final Meters<Op, Timer> latency;
-    private final LateCounter[] responses = new LateCounter[STATUSES];
+    private final LazyCounter[] responses = new LazyCounter[STATUSES];
     private final Timer loopDelay;
     private final Counter slowReaders;
 
     /** Counters for the possible outcomes of one operation at one gateway. */
-    private record Outcomes(Counter ok, Meters<ErrorCode, LateCounter> failed) {}
+    private record Outcomes(Counter ok, Meters<ErrorCode, LazyCounter> failed) {}
 
     GatewayMeters(MeterRegistry registry) {
         this.registry = registry;
@@ -37,7 +37,7 @@ final class GatewayMeters implements GatewayObserver {
         latency = Meters.forEach(Op.class, this::latency);
         for (int status = 0; status < STATUSES; status++) {
             int own = status;
-            responses[status] = new LateCounter(() -> responses(own));
+            responses[status] = new LazyCounter(() -> responses(own));
         }
         for (ErrorCode code : ErrorCode.values()) {
             Counter unused = responses(code.status()); // These begin at 0 too.
@@ -62,8 +62,8 @@ final class GatewayMeters implements GatewayObserver {
                 .register(registry);
     }
 
-    private Meters<ErrorCode, LateCounter> failures(Gateway gateway, String op) {
-        return Meters.forEach(ErrorCode.class, code -> new LateCounter(() -> requests(gateway, op, code.label())));
+    private Meters<ErrorCode, LazyCounter> failures(Gateway gateway, String op) {
+        return Meters.forEach(ErrorCode.class, code -> new LazyCounter(() -> requests(gateway, op, code.label())));
     }
 
     private Meters<ErrorCode, Counter> failuresByCode(String target) {

@@ -43,6 +43,6 @@ final class DutyCycle {
 
     private void pause(long stepNanos, Promise<Void> over) {
         Duration pause = Duration.ofNanos(Math.min(PAUSE_FACTOR * stepNanos, PAUSE_LIMIT.toNanos()));
-        Timers.Timer unused = timers.after(pause, over::complete);
+        timers.after(pause, over::complete);
     }
 }

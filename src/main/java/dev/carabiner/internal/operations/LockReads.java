@@ -69,17 +69,17 @@ public final class LockReads {
 
     /** Returns the result of {@code lock.get}. */
     public Future<JsonObject> get(LockName lock, Reader reader) {
-        return serve(lock, reader, () -> operations.snapshot(lock).map(Draft::of));
+        return serve(lock, reader, () -> operations.snapshot(lock).map(UnencodedResult::of));
     }
 
     Future<JsonObject> list(ListArgs args, Reader reader) {
         return serve(args, reader, () -> listing.page(args, LockListing.ENTRY_LIMIT, reader.connection())
-                .map(Draft::of));
+                .map(UnencodedResult::of));
     }
 
     Future<JsonObject> names(ListArgs args, Reader reader) {
         return serve(List.of(Op.LOCK_NAMES, args), reader, () -> listing.names(args, reader.connection())
-                .map(Draft::of));
+                .map(UnencodedResult::of));
     }
 
     /** Returns the states for {@code watch.start}. */
@@ -88,7 +88,7 @@ public final class LockReads {
     }
 
     /** @param query is equal for reads that have the same result */
-    private Future<JsonObject> serve(Object query, Reader reader, Supplier<Future<Draft>> read) {
+    private Future<JsonObject> serve(Object query, Reader reader, Supplier<Future<UnencodedResult>> read) {
         return byContext
                 .computeIfAbsent(reader.context(), first -> new Queues())
                 .serve(query, reader, read);
@@ -104,30 +104,30 @@ public final class LockReads {
         /** What was large when it was last read, for as long as reads of it wait or run. */
         private final Map<Object, LargeQuery> largeQueries = new HashMap<>();
 
-        Future<JsonObject> serve(Object query, Reader reader, Supplier<Future<Draft>> read) {
+        Future<JsonObject> serve(Object query, Reader reader, Supplier<Future<UnencodedResult>> read) {
             if (largeQueries.containsKey(query)) {
                 return serveLarge(query, reader, read);
             }
-            return read.get().compose(draft -> {
-                if (draft.bytes() <= TINY_LIMIT) {
-                    return Future.succeededFuture(draft.json().apply(reader.principal()));
+            return read.get().compose(result -> {
+                if (result.bytes() <= TINY_LIMIT) {
+                    return Future.succeededFuture(result.json().apply(reader.principal()));
                 }
-                if (draft.bytes() <= SMALL_LIMIT && !small.isFull()) {
-                    return small.take(reader.connection(), draft.bytes(), () -> build(draft, reader));
+                if (result.bytes() <= SMALL_LIMIT && !small.isFull()) {
+                    return small.take(reader.connection(), result.bytes(), () -> build(result, reader));
                 }
-                return serveLarge(query, reader, large.isFree() ? () -> Future.succeededFuture(draft) : read);
+                return serveLarge(query, reader, large.isFree() ? () -> Future.succeededFuture(result) : read);
             });
         }
 
-        private Future<JsonObject> serveLarge(Object query, Reader reader, Supplier<Future<Draft>> read) {
+        private Future<JsonObject> serveLarge(Object query, Reader reader, Supplier<Future<UnencodedResult>> read) {
             LargeQuery known = largeQueries.computeIfAbsent(query, first -> new LargeQuery());
             known.reads++;
-            return large.take(reader.connection(), 1, () -> read.get().compose(draft -> {
-                        if (draft.bytes() <= SMALL_LIMIT) {
+            return large.take(reader.connection(), 1, () -> read.get().compose(result -> {
+                        if (result.bytes() <= SMALL_LIMIT) {
                             largeQueries.remove(query);
-                            return build(draft, reader);
+                            return build(result, reader);
                         }
-                        return largeBuilds.run(() -> build(draft, reader));
+                        return largeBuilds.run(() -> build(result, reader));
                     }))
                     .andThen(outcome -> {
                         if (--known.reads == 0) {
@@ -137,7 +137,7 @@ public final class LockReads {
         }
     }
 
-    private static Future<JsonObject> build(Draft draft, Reader reader) {
-        return reader.builder().build(() -> draft.json().apply(reader.principal()));
+    private static Future<JsonObject> build(UnencodedResult result, Reader reader) {
+        return reader.builder().build(() -> result.json().apply(reader.principal()));
     }
 }

@@ -176,7 +176,7 @@ final class SessionWatch implements Watches.Watcher {
 
     /** Deferred, so that the response is sent before the buffered events. */
     private void endReadSoon(long number) {
-        Timers.Timer unused = timers.after(Duration.ZERO, () -> {
+        timers.after(Duration.ZERO, () -> {
             readsInFlight.remove(number);
             while (!buffered.isEmpty() && readsInFlight.floor(buffered.element().lastRead()) == null) {
                 Buffered next = buffered.remove();

@@ -29,26 +29,28 @@ final class TopicStates {
      * {@code ring.get}, the lock, or the first page of locks. Fails if one of them cannot be
      * read.
      */
-    Future<Draft> read(List<Topic> topics, Object connection) {
+    Future<UnencodedResult> read(List<Topic> topics, Object connection) {
         long lists =
                 topics.stream().filter(topic -> topic instanceof Topic.Locks).count();
         // All pages of one response together may be as long as a single page.
         TopicReader topicReader = new TopicReader(LockListing.ENTRY_LIMIT / (int) Math.max(1, lists), connection);
-        Map<String, Future<Draft>> read = new LinkedHashMap<>();
+        Map<String, Future<UnencodedResult>> read = new LinkedHashMap<>();
         topics.forEach(topic -> read.put(topic.label(), topic.match(topicReader)));
         return Future.all(List.copyOf(read.values())).map(all -> {
-            long bytes = all.<Draft>list().stream().mapToLong(Draft::bytes).sum();
-            return new Draft(bytes, reader -> {
+            long bytes = all.<UnencodedResult>list().stream()
+                    .mapToLong(UnencodedResult::bytes)
+                    .sum();
+            return new UnencodedResult(bytes, reader -> {
                 JsonObject state = new JsonObject();
                 read.forEach(
-                        (label, draft) -> state.put(label, draft.result().json().apply(reader)));
+                        (label, done) -> state.put(label, done.result().json().apply(reader)));
                 return state;
             });
         });
     }
 
     /** Reads one topic. */
-    private final class TopicReader implements Topic.Cases<Future<Draft>> {
+    private final class TopicReader implements Topic.Cases<Future<UnencodedResult>> {
         private final int entries;
         private final Object connection;
 
@@ -58,27 +60,28 @@ final class TopicStates {
         }
 
         @Override
-        public Future<Draft> members(Topic.Members topic) {
+        public Future<UnencodedResult> members(Topic.Members topic) {
             RingView view = ring.get();
             return Future.succeededFuture(
-                    new Draft(0, anybody -> MemberDocuments.listAt(view.version(), view.members())));
+                    new UnencodedResult(0, anybody -> MemberDocuments.listAt(view.version(), view.members())));
         }
 
         @Override
-        public Future<Draft> ring(Topic.Ring topic) {
+        public Future<UnencodedResult> ring(Topic.Ring topic) {
             RingView view = ring.get();
-            return Future.succeededFuture(new Draft(0, anybody -> RingDocuments.ring(view.version(), view.ring())));
+            return Future.succeededFuture(
+                    new UnencodedResult(0, anybody -> RingDocuments.ring(view.version(), view.ring())));
         }
 
         @Override
-        public Future<Draft> lock(Topic.Lock topic) {
-            return operations.snapshot(topic.name()).map(Draft::of);
+        public Future<UnencodedResult> lock(Topic.Lock topic) {
+            return operations.snapshot(topic.name()).map(UnencodedResult::of);
         }
 
         @Override
-        public Future<Draft> locks(Topic.Locks topic) {
+        public Future<UnencodedResult> locks(Topic.Locks topic) {
             return listing.page(ListArgs.first(topic.prefix()), entries, connection)
-                    .map(Draft::of);
+                    .map(UnencodedResult::of);
         }
     }
 }

@@ -8,8 +8,8 @@ public interface Ticker {
     long nanoTime();
 
     /**
-     * The wall clock, in milliseconds since 1970. Used for display, and as the base of fencing
-     * tokens; it decides nothing else.
+     * The wall clock, in milliseconds since 1970. Used for display, as the base of fencing tokens,
+     * and to number a new timeline, which decides between forked histories. No timeout depends on it.
      */
     long wallMillis();
 

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.ports;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.time.Duration;
 
 /**
@@ -22,12 +23,14 @@ public interface Timers {
      * Runs {@code task} once, {@code delay} from now. A delay of zero or less runs it as soon as
      * the current task has ended.
      */
+    @CanIgnoreReturnValue
     Timer after(Duration delay, Runnable task);
 
     /**
      * As {@link #after}, for routine work that may come up to 100 ms early. Such tasks then run
      * together, so they share one wake-up of the thread, and their messages share one write.
      */
+    @CanIgnoreReturnValue
     default Timer within(Duration delay, Runnable task) {
         return after(delay, task);
     }

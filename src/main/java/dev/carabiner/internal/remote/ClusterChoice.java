@@ -63,7 +63,7 @@ public final class ClusterChoice {
         claiming = claiming.transform(
                         ended -> chosen.filter(own -> !closed).map(this::claim).orElseGet(Future::succeededFuture))
                 .onFailure(refused -> {
-                    var unused = timers.after(RETRY_DELAY, this::onMerged);
+                    timers.after(RETRY_DELAY, this::onMerged);
                 });
     }
 

@@ -46,7 +46,10 @@ public record FencingToken(long value) implements Comparable<FencingToken> {
         return new FencingToken(Math.min(MAX, ((value >> SECOND_BITS) + 1) << SECOND_BITS));
     }
 
-    /** The next token. Skips a base, which would start a grace period at the shard's next claim. */
+    /**
+     * The next token that is not a {@linkplain #isBase base}. If a base were granted, the shard's next
+     * owner would take the shard for a new one, and grant nothing during its grace period.
+     */
     public FencingToken next() {
         FencingToken next = new FencingToken(value + 1);
         return next.isBase() ? next.next() : next;

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.vertx;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.carabiner.internal.ports.Timers;
 import io.netty.channel.EventLoop;
 import io.vertx.core.Context;
@@ -36,6 +37,7 @@ public final class ContextTimers implements Timers {
     }
 
     @Override
+    @CanIgnoreReturnValue
     public Timer after(Duration delay, Runnable task) {
         if (delay.isNegative() || delay.isZero()) {
             Task timer = new Task(task);
@@ -46,6 +48,7 @@ public final class ContextTimers implements Timers {
     }
 
     @Override
+    @CanIgnoreReturnValue
     public Timer within(Duration delay, Runnable task) {
         long now = sinceFirstTick();
         return delay.compareTo(TICK_INTERVAL) < 0 ? after(delay, task) : at(now, untilTick(delay, now), task);

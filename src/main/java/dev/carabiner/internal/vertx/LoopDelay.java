@@ -35,7 +35,7 @@ public final class LoopDelay {
         Duration delay = ContextTimers.untilTick(MEASURING_INTERVAL, now);
         // Set each timer only after the one before has fired, so that one stall counts as one long
         // delay and not as ten.
-        Timers.Timer unused = timers.after(delay, () -> {
+        timers.after(delay, () -> {
             observer.accept(Math.max(0, System.nanoTime() - now - delay.toNanos()));
             arm();
         });

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.vertx;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.carabiner.internal.ports.Timers;
 import io.vertx.core.Vertx;
 import java.time.Duration;
@@ -13,6 +14,7 @@ public final class VertxTimers implements Timers {
     }
 
     @Override
+    @CanIgnoreReturnValue
     public Timer after(Duration delay, Runnable task) {
         return new ContextTimers(vertx.getOrCreateContext()).after(delay, task);
     }

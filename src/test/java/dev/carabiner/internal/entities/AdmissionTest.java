@@ -14,7 +14,7 @@ final class AdmissionTest {
     private boolean closesAdvance;
 
     private static Step step(Step.Kind kind, int depth, long beganMillis) {
-        return new Step(kind, depth, beganMillis * MILLI, new Rooms(1));
+        return new Step(kind, depth, beganMillis * MILLI, new InstanceLimit(1));
     }
 
     private static Step calling(int depth, long beganMillis) {

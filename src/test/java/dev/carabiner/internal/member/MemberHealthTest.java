@@ -58,7 +58,7 @@ final class MemberHealthTest {
     void objections_firstAskedAfterFailingAloneForLong_comeAtOnce() {
         joinRingOf("m1");
         changeRingTo("m2");
-        time.pass(ReadyRecord.TOLERANCE.plusSeconds(2));
+        time.pass(ReadinessHistory.TOLERANCE.plusSeconds(2));
 
         assertThat(health.reasonsNotReady()).containsExactly("this member is not in the ring");
     }

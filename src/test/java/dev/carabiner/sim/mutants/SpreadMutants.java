@@ -68,7 +68,7 @@ final class SpreadMutants {
                     "a step that waits lends no room",
                     "Calls between entities go on at maxInstances.",
                     SIMULATION,
-                    edit("Rooms", "waitingSteps++;", "")),
+                    edit("InstanceLimit", "waitingSteps++;", "")),
             Mutant.of(
                     "a call of a step passes the messages of its verticle",
                     "The messages of a context and key keep their order.",

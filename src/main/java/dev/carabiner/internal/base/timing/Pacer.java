@@ -56,7 +56,7 @@ public final class Pacer {
         // Schedule the reset at half the budget, so that a steady trickle of tasks never waits.
         if (!scheduled && (2 * spent >= budget.getAsLong() || !waiting.isEmpty())) {
             scheduled = true;
-            Timers.Timer unused = timers.after(Timers.NEXT_ITERATION, this::nextIteration);
+            timers.after(Timers.NEXT_ITERATION, this::nextIteration);
         }
     }
 

@@ -52,7 +52,7 @@ public final class Throttle {
         // The timer starts at half the budget, so that a steady trickle of tasks never waits.
         if (!scheduled && 2 * spent >= budget) {
             scheduled = true;
-            Timers.Timer unused = timers.after(SLICE_INTERVAL, this::nextSlice);
+            timers.after(SLICE_INTERVAL, this::nextSlice);
         }
     }
 

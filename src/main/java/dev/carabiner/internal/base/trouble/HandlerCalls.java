@@ -109,7 +109,7 @@ public final class HandlerCalls {
         if (suspects.stream().noneMatch(inProgress::contains)) {
             return;
         }
-        Timers.Timer unused = timers.after(timeout, () -> {
+        timers.after(timeout, () -> {
             suspects.forEach(call -> call.mayAwaitClose = true);
             if (suspects.stream().anyMatch(inProgress::contains)
                     && inProgress.stream().allMatch(call -> call.mayAwaitClose)) {

@@ -94,7 +94,7 @@ public final class TroubleLog {
     private void countRepeats(Kind kind) {
         Repeats repeats = new Repeats();
         recent.put(kind, repeats);
-        Timers.Timer unused = timers.after(SUMMARY_INTERVAL, () -> {
+        timers.after(SUMMARY_INTERVAL, () -> {
             recent.remove(kind);
             if (repeats.count > 0) {
                 LOG.log(Level.WARNING, summary(kind, repeats));

@@ -59,7 +59,7 @@ public final class OperationBatcher {
                 send();
             }
             if (parts.isEmpty()) {
-                Timers.Timer unused = timers.after(Duration.ZERO, this::send);
+                timers.after(Duration.ZERO, this::send);
             }
             Promise<OperationResult> caller = Promise.promise();
             parts.add(operation);

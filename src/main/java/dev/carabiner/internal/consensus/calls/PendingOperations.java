@@ -141,7 +141,7 @@ public final class PendingOperations {
     private void retryLater() {
         if (!retryScheduled && !closed) {
             retryScheduled = true;
-            Timers.Timer unused = timers.after(RETRY_DELAY, () -> {
+            timers.after(RETRY_DELAY, () -> {
                 retryScheduled = false;
                 retry();
             });

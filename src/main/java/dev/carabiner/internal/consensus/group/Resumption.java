@@ -10,7 +10,6 @@ import dev.carabiner.internal.consensus.state.OperationResult;
 import dev.carabiner.internal.consensus.state.Timeline;
 import dev.carabiner.internal.consensus.state.Version;
 import dev.carabiner.internal.consensus.voters.VoterPlan;
-import dev.carabiner.internal.ports.Timers;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;
@@ -85,7 +84,7 @@ public final class Resumption {
         restarted.add(member);
     }
 
-    /** What this member has seen serve was another history. */
+    /** Forgets when the group last served, because that was in the history which has lost the fork. */
     void onFork() {
         servedNanos = OptionalLong.empty();
         timelineUnused = false;
@@ -134,7 +133,7 @@ public final class Resumption {
             if (result instanceof OperationResult.Applied) {
                 proceed(own, this::beginTimeline);
             } else {
-                Timers.Timer unused = environment.timers().after(RETRY_DELAY, () -> proceed(own, this::raiseFloor));
+                environment.timers().after(RETRY_DELAY, () -> proceed(own, this::raiseFloor));
             }
         });
     }
@@ -147,7 +146,8 @@ public final class Resumption {
         Generation present = own.seat().generation();
         // If the new files of a timeline take long to write, each would otherwise cause the next.
         boolean begun = timelineUnused && !haveMostRestarted(present);
-        // One old copy of a single voter is a quorum, but must not win over the grown group.
+        // A single voter begins no timeline. It may be a backup from before the group grew, and would
+        // then win over the group that has the newer leases.
         if (begun || present.voters().size() == 1) {
             attempt = Optional.empty();
             onServed();

@@ -149,7 +149,7 @@ final class ConsensusHost {
     private void tick() {
         if (!closed) {
             refresh();
-            var unused = environment.timers().within(TICK_INTERVAL, this::tick);
+            environment.timers().within(TICK_INTERVAL, this::tick);
         }
     }
 

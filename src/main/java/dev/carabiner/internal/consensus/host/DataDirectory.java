@@ -214,7 +214,7 @@ public final class DataDirectory implements DirectoryAccess {
         JournalContent content = found;
         found = JournalContent.none(); // Otherwise the initial registers would stay in memory.
         FileDisk files = new FileDisk(path, lock, task -> {
-            Timers.Timer unused = environment.timers().after(Duration.ZERO, task);
+            environment.timers().after(Duration.ZERO, task);
         });
         disk = Optional.of(files);
         JournalHead head = new JournalHead(
@@ -232,7 +232,7 @@ public final class DataDirectory implements DirectoryAccess {
     }
 
     private void verifyLater(Timers timers) {
-        Timers.Timer unused = timers.within(VERIFY_INTERVAL, () -> {
+        timers.within(VERIFY_INTERVAL, () -> {
             if (!closed) {
                 verify(storage.orElseThrow()).onComplete(done -> verifyLater(timers));
             }

@@ -47,7 +47,7 @@ final class FileDisk implements Disk {
 
     // Owned by the writer.
     private @Nullable FileChannel file;
-    private Optional<WrittenFile> written = Optional.empty();
+    private Optional<FileChangeDetector> written = Optional.empty();
     private long writtenBytes;
     private long fileBytes;
 
@@ -97,7 +97,7 @@ final class FileDisk implements Disk {
                     path,
                     Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
                     permitting(path, "rw-------"));
-            written = Optional.of(new WrittenFile(path));
+            written = Optional.of(new FileChangeDetector(path));
         });
     }
 

@@ -42,7 +42,7 @@ record Recovery(Consensus consensus, Timers timers, Promise<String> outcome) {
         } else if (left.isNegative() || consensus.leader().isPresent()) {
             outcome.fail(new OperationFailure(ErrorCode.CONFLICT, refusal.get()));
         } else {
-            var unused = timers.after(POLL_INTERVAL, () -> request(voter, left.minus(POLL_INTERVAL)));
+            timers.after(POLL_INTERVAL, () -> request(voter, left.minus(POLL_INTERVAL)));
         }
     }
 
@@ -59,7 +59,7 @@ record Recovery(Consensus consensus, Timers timers, Promise<String> outcome) {
             // The request may be lost with a connection. It names the old group, so a retry is
             // safe.
             Optional<String> unusedRefusal = consensus.beginAnew(voter);
-            var unused = timers.after(POLL_INTERVAL, () -> awaitNewGroup(voter, left.minus(POLL_INTERVAL)));
+            timers.after(POLL_INTERVAL, () -> awaitNewGroup(voter, left.minus(POLL_INTERVAL)));
         }
     }
 }

@@ -205,7 +205,7 @@ public final class Journal {
         if (!busy && !scheduled && requested > synced) {
             scheduled = true;
             // Wait for the end of this iteration, so that all its records share one sync.
-            Timers.Timer unused = timers.after(Duration.ZERO, () -> {
+            timers.after(Duration.ZERO, () -> {
                 scheduled = false;
                 writeNextJob();
             });
@@ -292,7 +292,7 @@ public final class Journal {
         if (closed) {
             return;
         }
-        Timers.Timer unused = timers.within(TICK_INTERVAL, this::tick);
+        timers.within(TICK_INTERVAL, this::tick);
         lag.sample(disk.busyFor(), ticker.nanoTime());
         if (open && busy && (++stalledTicks > STALL_TICKS_LIMIT || jobs.size() > JOB_LIMIT)) {
             stalledTicks = 0;

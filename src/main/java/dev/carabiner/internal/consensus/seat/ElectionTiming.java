@@ -5,7 +5,6 @@ import static dev.carabiner.internal.consensus.seat.Seat.HEARTBEAT_INTERVAL;
 
 import dev.carabiner.internal.consensus.storage.SeatState;
 import dev.carabiner.internal.consensus.storage.Storage;
-import dev.carabiner.internal.ports.Timers;
 import io.microraft.model.message.RaftMessage;
 import java.time.Duration;
 import java.util.Collections;
@@ -185,7 +184,7 @@ final class ElectionTiming {
             return false;
         }
         delayedPreVotes.put(to, message);
-        Timers.Timer unused = environment.timers().after(left, this::sendDelayedPreVotes);
+        environment.timers().after(left, this::sendDelayedPreVotes);
         return true;
     }
 

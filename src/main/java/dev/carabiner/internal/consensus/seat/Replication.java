@@ -258,7 +258,7 @@ final class Replication {
     private void flushSoon() {
         if (!flushing) {
             flushing = true;
-            Timers.Timer unused = timers.after(Duration.ZERO, this::flush);
+            timers.after(Duration.ZERO, this::flush);
         }
     }
 
@@ -273,7 +273,7 @@ final class Replication {
             } else if (follower.held && !catchingUp) {
                 catchingUp = true;
                 long dueIndex = log.lastIndex();
-                Timers.Timer unused = timers.after(CATCH_UP_DELAY, () -> catchUp(dueIndex));
+                timers.after(CATCH_UP_DELAY, () -> catchUp(dueIndex));
             }
         }
     }

@@ -352,7 +352,7 @@ public final class Seat {
         if (ended) {
             return;
         }
-        Timers.Timer unused = timers.within(HEARTBEAT_INTERVAL, this::tick);
+        timers.within(HEARTBEAT_INTERVAL, this::tick);
         executor.execute(() -> {});
         timing.updateDiskTimeout(isLeader(), log.lastIndex());
         if (isLeader()) {

@@ -332,7 +332,7 @@ public final class JournalStorage extends Storage {
         healthy = false;
         if (!awaitsRetry) {
             awaitsRetry = true;
-            Timers.Timer unused = timers.after(RETRY_DELAY, this::retry);
+            timers.after(RETRY_DELAY, this::retry);
         }
         failed.run();
         listener.failed(cause);

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.entities.typed;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.carabiner.internal.ports.Ticker;
 import dev.carabiner.internal.ports.Timers;
 import java.time.Duration;
@@ -60,6 +61,7 @@ final class ManualLoop implements Executor, Timers, Ticker {
     }
 
     @Override
+    @CanIgnoreReturnValue
     public Timer after(Duration delay, Runnable task) {
         Alarm alarm = new Alarm(nowNanos + nanos(delay), ++lastNumber, task);
         alarms.add(alarm);

@@ -1,7 +1,6 @@
 package dev.carabiner.internal.holder.blocking;
 
 import dev.carabiner.internal.holder.lease.HolderContext;
-import dev.carabiner.internal.ports.Timers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +42,7 @@ final class ThreadHolds {
     private void checkLater() {
         if (checking.compareAndSet(false, true)) {
             context.run(() -> {
-                Timers.Timer unused = context.within(CHECK_INTERVAL, this::check);
+                context.within(CHECK_INTERVAL, this::check);
             });
         }
     }

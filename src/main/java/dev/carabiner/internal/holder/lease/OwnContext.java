@@ -1,5 +1,6 @@
 package dev.carabiner.internal.holder.lease;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.carabiner.internal.ports.Span;
 import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.values.LeaseId;
@@ -74,12 +75,14 @@ public final class OwnContext implements HolderContext {
     }
 
     @Override
+    @CanIgnoreReturnValue
     public Timer after(Duration delay, Runnable task) {
         // Round down: an early wake-up rechecks the clock, a late one could outlive the lease.
         return timers.after(Duration.ofMillis(Math.max(1, delay.toMillis())), task);
     }
 
     @Override
+    @CanIgnoreReturnValue
     public Timer within(Duration delay, Runnable task) {
         return timers.within(delay, task);
     }

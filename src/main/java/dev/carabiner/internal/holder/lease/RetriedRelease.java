@@ -2,7 +2,6 @@ package dev.carabiner.internal.holder.lease;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.internal.base.timing.Backoff;
-import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.protocol.ErrorDetails;
 import dev.carabiner.internal.values.FencingToken;
 import dev.carabiner.internal.values.LeaseKey;
@@ -90,7 +89,7 @@ public final class RetriedRelease {
             outcome.fail(ServiceErrors.unavailable("the lease may or may not have ended: " + failure.getMessage()));
         } else {
             retried |= code == ErrorCode.UNAVAILABLE;
-            Timers.Timer unused = context.after(backoff.next(), this::send);
+            context.after(backoff.next(), this::send);
         }
     }
 }

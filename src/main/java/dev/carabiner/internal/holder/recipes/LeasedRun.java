@@ -204,7 +204,7 @@ final class LeasedRun {
         if (isLastAttempt()) {
             end(otherwise);
         } else {
-            var unused = ports.timers().after(backoff.next(), step);
+            ports.timers().after(backoff.next(), step);
         }
     }
 

@@ -38,7 +38,7 @@ public final class ShardAlarm {
     }
 
     public void begin() {
-        var unused = timers.after(TICK_INTERVAL, () -> {
+        timers.after(TICK_INTERVAL, () -> {
             if (!ended) {
                 heldNames.get().onSuccess(names -> tick(new HashSet<>(names))).onComplete(read -> begin());
             }

@@ -146,7 +146,7 @@ public final class ShardLoop {
     }
 
     private void runAfter(Duration delay, Runnable task) {
-        Timers.Timer unused = ports.timers().after(delay, task);
+        ports.timers().after(delay, task);
     }
 
     private final class Work implements PartitionHandler {

@@ -102,7 +102,7 @@ public final class SingletonVerticle implements SingletonDeployment {
 
     /** The verticle's start() may be the caller, and wait for the promise. Only time tells. */
     private void completeIfStartHangs(Term started, Promise<Void> promise) {
-        Timers.Timer unused = context.after(TroubleLog.HUNG_TIMEOUT, () -> {
+        context.after(TroubleLog.HUNG_TIMEOUT, () -> {
             if (started.starting) {
                 promise.tryComplete();
             }

@@ -90,7 +90,7 @@ public final class CallerScopes {
                     entry.scope().cancelEarlierWaits(ServiceErrors.unavailable("the verticle is stopping"));
                 }
             });
-            var unused = context.after(POLL_INTERVAL, this::cancelWaitsOfStoppingVerticles);
+            context.after(POLL_INTERVAL, this::cancelWaitsOfStoppingVerticles);
         }
     }
 

@@ -183,7 +183,7 @@ final class AcquireBacklog {
     private void admitSoon() {
         if (!admissionScheduled) {
             admissionScheduled = true;
-            Timers.Timer unused = timers.after(Duration.ZERO, () -> {
+            timers.after(Duration.ZERO, () -> {
                 admissionScheduled = false;
                 fillSpareSlots();
                 fillWindow();

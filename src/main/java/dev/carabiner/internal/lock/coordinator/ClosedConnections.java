@@ -46,7 +46,7 @@ public final class ClosedConnections {
         long now = ticker.nanoTime();
         resentNanos.values().removeIf(last -> now - last >= WaitReclaimer.RECLAIM_INTERVAL.toNanos());
         if (resentNanos.putIfAbsent(member, now) == null) {
-            Timers.Timer unused = timers.after(RESEND_DELAY, () -> {
+            timers.after(RESEND_DELAY, () -> {
                 reclaimer.reclaimFrom(member);
                 watches.sendInterestTo(member);
             });

@@ -100,7 +100,7 @@ public final class CommandOutbox {
     void flushSoon() {
         if (!flushScheduled) {
             flushScheduled = true;
-            Timers.Timer unused = timers.after(Duration.ZERO, this::flush);
+            timers.after(Duration.ZERO, this::flush);
         }
     }
 

@@ -626,7 +626,8 @@ public final class LockCoordinator {
 
     private void finishRedirect(PendingAcquire entry) {
         if (entry.earlyConfirmations > 0) {
-            // A confirmed grant would not lapse, so a new acquire must find out if there is one.
+            // An early confirmation may have reached a grant, which the owner then keeps for its whole
+            // time to live. So ask again whether there is one, before the caller is sent away.
             entry.earlyConfirmations = 0;
             entry.apply(Transition.RESEND);
             sendAcquire(entry, ticker.nanoTime() + REPLY_TIMEOUT.toNanos());

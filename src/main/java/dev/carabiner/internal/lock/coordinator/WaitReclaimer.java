@@ -152,7 +152,7 @@ public final class WaitReclaimer {
                 sent += message.entries().size();
             }
             if (!left.isEmpty() && !closed) {
-                Timers.Timer unused = timers.after(Timers.afterPiece(++pieces), this::send);
+                timers.after(Timers.afterPiece(++pieces), this::send);
             } else {
                 router.outbox().closeOneWay(origin);
             }

@@ -77,7 +77,7 @@ public final class Deadlocks {
     private void searchLater() {
         if (!searching) {
             searching = true;
-            var unused = ports.timers().after(SEARCH_INTERVAL, this::search);
+            ports.timers().after(SEARCH_INTERVAL, this::search);
         }
     }
 
@@ -151,7 +151,7 @@ public final class Deadlocks {
 
     private Future<Void> nextIteration() {
         return Future.future(next -> {
-            var unused = ports.timers().after(Timers.NEXT_ITERATION, next::complete);
+            ports.timers().after(Timers.NEXT_ITERATION, next::complete);
         });
     }
 

@@ -138,7 +138,7 @@ public final class HistoryHandover {
         Buffer piece = successor.unconfirmed.orElseGet(() -> HistoryPiece.encodeNext(successor.unsent, history.gaps()));
         successor.unconfirmed = Optional.of(piece);
         long number = ++lastNumber;
-        var unused = ports.timers().after(RECEIPT_TIMEOUT, () -> {
+        ports.timers().after(RECEIPT_TIMEOUT, () -> {
             if (isInFlight(number)) {
                 successors.addLast(successors.removeFirst());
                 sendPiece();

@@ -164,7 +164,7 @@ public final class LeaseHistory implements EndedLeases {
     private void store(LockName lock, PastLease lease, Kind kind) {
         kind.stored().add(lock, lease);
         if (kind.copies().isEmpty()) {
-            var unused = ports.timers().after(COPY_INTERVAL, () -> sendCopies(kind));
+            ports.timers().after(COPY_INTERVAL, () -> sendCopies(kind));
         }
         if (kind.copies().size() < COPY_LIMIT
                 || (kind.overflowLocks().size() < OVERFLOW_LOCK_LIMIT

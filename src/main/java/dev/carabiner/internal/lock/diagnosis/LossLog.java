@@ -36,7 +36,7 @@ final class LossLog {
                             + LogValues.quote(lease.holder()) + " token=" + lease.token() + " held="
                             + Math.max(0, lease.endedMillis() - lease.acquiredMillis()) + "ms");
         } else if (leftOut++ == 0) {
-            var unused = ports.timers().after(INTERVAL, () -> {
+            ports.timers().after(INTERVAL, () -> {
                 LOG.log(
                         System.Logger.Level.INFO,
                         leftOut + " more leases " + lease.end().label() + "; see carabiner history");

@@ -3,7 +3,6 @@ package dev.carabiner.internal.lock.owner;
 import dev.carabiner.internal.lock.messages.StoredShard;
 import dev.carabiner.internal.lock.rules.ShardState;
 import dev.carabiner.internal.ports.Register;
-import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.values.GrantId;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -190,7 +189,7 @@ final class Commit {
     }
 
     private void later(Runnable step) {
-        Timers.Timer unused = context.timers().after(RETRY_DELAY, () -> {
+        context.timers().after(RETRY_DELAY, () -> {
             if (!isResolved()) {
                 step.run();
             }

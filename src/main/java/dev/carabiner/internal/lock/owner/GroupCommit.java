@@ -123,7 +123,7 @@ final class GroupCommit {
             scheduled = true;
             cancelAlarm();
             // Begin at the end of this iteration, to include all commands that it receives.
-            Timers.Timer unused = timers.after(Duration.ZERO, this::begin);
+            timers.after(Duration.ZERO, this::begin);
         } else if (alarm.isEmpty()) {
             alarm = Optional.of(timers.after(Duration.ofNanos(leftNanos), this::begin));
         }

@@ -98,7 +98,7 @@ public final class Outbox implements LaneOutput {
     private void flushSoon() {
         if (!flushing) {
             flushing = true;
-            Timers.Timer unused = ports.timers().after(Duration.ZERO, this::flush);
+            ports.timers().after(Duration.ZERO, this::flush);
         }
     }
 
@@ -151,8 +151,7 @@ public final class Outbox implements LaneOutput {
     private void sendInParts(String successor, int shard, ArrayDeque<HandoverState> parts) {
         sender.send(successor, new MemberMessage.HandedOver(ring.view().version(), shard, Optional.of(parts.remove())));
         if (!parts.isEmpty()) {
-            Timers.Timer unused =
-                    ports.timers().after(Timers.afterPiece(parts.size()), () -> sendInParts(successor, shard, parts));
+            ports.timers().after(Timers.afterPiece(parts.size()), () -> sendInParts(successor, shard, parts));
         }
     }
 }

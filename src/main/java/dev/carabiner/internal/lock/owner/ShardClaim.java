@@ -353,6 +353,6 @@ final class ShardClaim {
     }
 
     private void later(Runnable step) {
-        Timers.Timer unused = context.timers().after(RETRY_DELAY, step);
+        context.timers().after(RETRY_DELAY, step);
     }
 }

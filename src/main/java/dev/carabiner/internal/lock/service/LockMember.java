@@ -357,7 +357,7 @@ public final class LockMember {
     private void send(String to, MemberMessage message) {
         boolean isFrequent = message instanceof MemberMessage.Commands || message instanceof MemberMessage.Replies;
         if (isFrequent && to.equals(ports.memberId()) && ports.bus().allowsShortcut()) {
-            var unused = ports.timers().after(Duration.ZERO, () -> onMessage(message));
+            ports.timers().after(Duration.ZERO, () -> onMessage(message));
         } else {
             ports.bus().send(to, MemberMessageCodec.encode(message, ring.view().format()));
         }

@@ -285,11 +285,11 @@ public final class QueueingLockProvider implements LockProvider {
         } else if (justStarted || caller.leftMillis() > LAST_RETRY_MILLIS) {
             // The registers of a new cluster grant nothing for a moment, and an acquire gives up a grant
             // that it cannot renew. No lock is held, so a retry is safe.
-            var unused = timers.after(RETRY_DELAY, () -> forward(joined, caller));
+            timers.after(RETRY_DELAY, () -> forward(joined, caller));
         } else {
 
             VertxException timeout = timedOut(caller, ": " + cause.getMessage() + "; " + progress.get());
-            var unused = timers.after(Duration.ofMillis(caller.leftMillis() + 1), () -> fail(caller, timeout));
+            timers.after(Duration.ofMillis(caller.leftMillis() + 1), () -> fail(caller, timeout));
         }
     }
 

@@ -6,11 +6,11 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-final class ReadyRecordTest {
+final class ReadinessHistoryTest {
     private static final List<String> LOST = List.of("no majority");
     private static final long SECOND = Duration.ofSeconds(1).toNanos();
 
-    private ReadyRecord ready = ReadyRecord.NEW;
+    private ReadinessHistory ready = ReadinessHistory.NEW;
 
     private List<String> check(boolean works, boolean othersWork, long seconds) {
         ready = ready.after(works, othersWork, seconds * SECOND);

@@ -13,7 +13,7 @@ import java.util.OptionalLong;
  * @param served whether this member was able to do its work at some time
  * @param aloneSinceNanos since when it cannot do its work while other members can
  */
-record ReadyRecord(boolean served, OptionalLong aloneSinceNanos) {
+record ReadinessHistory(boolean served, OptionalLong aloneSinceNanos) {
     /**
      * How long a member may fail alone before clients are sent elsewhere. It repairs most
      * faults itself.
@@ -21,7 +21,7 @@ record ReadyRecord(boolean served, OptionalLong aloneSinceNanos) {
     static final Duration TOLERANCE = Duration.ofSeconds(30);
 
     /** The record of a member that has just started. */
-    static final ReadyRecord NEW = new ReadyRecord(false, OptionalLong.empty());
+    static final ReadinessHistory NEW = new ReadinessHistory(false, OptionalLong.empty());
 
     /**
      * Records a check.
@@ -29,11 +29,11 @@ record ReadyRecord(boolean served, OptionalLong aloneSinceNanos) {
      * @param works whether the member can do its work
      * @param othersWork whether other members can, as far as this one knows
      */
-    ReadyRecord after(boolean works, boolean othersWork, long nowNanos) {
+    ReadinessHistory after(boolean works, boolean othersWork, long nowNanos) {
         if (works || !othersWork) {
-            return new ReadyRecord(served || works, OptionalLong.empty());
+            return new ReadinessHistory(served || works, OptionalLong.empty());
         }
-        return new ReadyRecord(served, OptionalLong.of(aloneSinceNanos.orElse(nowNanos)));
+        return new ReadinessHistory(served, OptionalLong.of(aloneSinceNanos.orElse(nowNanos)));
     }
 
     /** Returns the obstacles if they make this member not ready, and otherwise an empty list. */

@@ -20,7 +20,7 @@ import java.util.TreeMap;
  * depth has its own share of the loans, so there is room for the calls that they make in turn. A host
  * thus has at most {@code 2 * maxInstances + 32} instances. Owned by the host's context.
  */
-final class Rooms {
+final class InstanceLimit {
     /** The share of the loans that belongs to no depth, and is for a queue that stands still. */
     private static final int RESERVE = 0;
 
@@ -62,7 +62,7 @@ final class Rooms {
         LENT
     }
 
-    Rooms(int limit) {
+    InstanceLimit(int limit) {
         this.limit = limit;
     }
 

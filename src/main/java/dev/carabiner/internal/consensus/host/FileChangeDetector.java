@@ -12,7 +12,7 @@ import java.util.Optional;
  * Detects that the file which this process writes was deleted, replaced or overwritten. Writes to
  * the open file would still succeed. Owned by the writer thread of the journal.
  */
-final class WrittenFile {
+final class FileChangeDetector {
     /** The header of a frame, whose checksum covers the salt of its file. */
     private static final int SAMPLE_BYTES = 16;
 
@@ -24,7 +24,7 @@ final class WrittenFile {
 
     private record Sample(long position, ByteBuffer bytes) {}
 
-    WrittenFile(Path path) throws IOException {
+    FileChangeDetector(Path path) throws IOException {
         this.path = path;
         this.key = DirectoryLock.keyOf(path);
     }

@@ -5,12 +5,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A counter that is registered on first use: of a thousand possible counters, few ever count. */
-final class LateCounter {
+final class LazyCounter {
     private final Supplier<Counter> maker;
     // Two threads may both create it; the registry gives both the same counter.
     private volatile @Nullable Counter counter;
 
-    LateCounter(Supplier<Counter> maker) {
+    LazyCounter(Supplier<Counter> maker) {
         this.maker = maker;
     }
 
