@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -96,8 +97,13 @@ record Page(Path path, String text) {
                 || target.prose()
                         .lines()
                         .filter(line -> line.startsWith("#"))
-                        .map(SiteLinks::anchor)
+                        .map(Page::anchor)
                         .anyMatch(parts[1]::equals);
+    }
+
+    /** Returns the anchor that GitHub gives to a heading. */
+    private static String anchor(String heading) {
+        return heading.replaceAll("[^\\w -]", "").strip().replace(' ', '-').toLowerCase(Locale.ROOT);
     }
 
     /** Whether a row of a table follows a blank line, which would end the table too early. */

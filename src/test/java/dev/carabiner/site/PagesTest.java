@@ -63,11 +63,11 @@ class PagesTest {
 
     @Test
     void pages_areInTheMenuAndTheReadme() throws IOException {
-        String menu = Files.readString(Path.of("src/site/site.xml"));
+        String menu = Files.readString(Path.of("src/site/SUMMARY.md"));
         for (Page page : Page.all()) {
             String file = page.path().getFileName().toString();
             if (!List.of("README.md", "index.md").contains(file)) {
-                assertThat(menu).contains("\"" + file.replace(".md", ".html") + "\"");
+                assertThat(menu).contains("(markdown/" + file + ")");
                 assertThat(Page.named("README").links()).contains(Page.SITE + "/" + file);
             }
         }
@@ -82,13 +82,6 @@ class PagesTest {
             assertThat(page.blocks()).as(page.toString()).noneMatch(block -> block.language()
                     .isEmpty());
         });
-    }
-
-    @Test
-    void pages_linkOnlyToSourcesThatTheSiteHas() {
-        assertThat(Page.all().stream().flatMap(page -> page.links().stream()).filter(link -> link.startsWith("../")))
-                .isNotEmpty()
-                .allMatch(SiteLinks.EXAMPLE.asMatchPredicate().or(SiteLinks.PUBLIC_CLASS.asMatchPredicate()));
     }
 
     @Test
