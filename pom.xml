@@ -6,7 +6,7 @@
 
   <groupId>dev.carabiner</groupId>
   <artifactId>carabiner</artifactId>
-  <version>0.4.0</version>
+  <version>0.5.0</version>
   <packaging>jar</packaging>
 
   <name>Carabiner</name>
@@ -588,26 +588,6 @@
               </resources>
             </configuration>
           </execution>
-          <!-- A picture lies beside its page, so that the same link works in the repository and on the site. -->
-          <execution>
-            <id>pictures</id>
-            <phase>site</phase>
-            <goals>
-              <goal>copy-resources</goal>
-            </goals>
-            <configuration>
-              <outputDirectory>${project.reporting.outputDirectory}</outputDirectory>
-              <resources>
-                <resource>
-                  <directory>src/site/markdown</directory>
-                  <includes>
-                    <include>*.png</include>
-                    <include>*.svg</include>
-                  </includes>
-                </resource>
-              </resources>
-            </configuration>
-          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -679,20 +659,6 @@
                 <successCode>0</successCode>
                 <successCode>1</successCode>
               </successCodes>
-            </configuration>
-          </execution>
-          <execution>
-            <id>site-links</id>
-            <phase>site</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <executable>${java.home}/bin/java</executable>
-              <arguments>
-                <argument>src/test/java/dev/carabiner/site/SiteLinks.java</argument>
-                <argument>${project.reporting.outputDirectory}</argument>
-              </arguments>
             </configuration>
           </execution>
           <execution>
@@ -1003,16 +969,6 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Renders src/site: mvn site, then open target/site/index.html. No other goal runs it. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-site-plugin</artifactId>
-        <version>3.21.0</version>
-        <configuration>
-          <generateReports>false</generateReports>
-          <relativizeSiteLinks>false</relativizeSiteLinks>
-        </configuration>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
@@ -1115,16 +1071,6 @@
             <goals>
               <goal>jar</goal>
             </goals>
-          </execution>
-          <execution>
-            <id>site</id>
-            <phase>site</phase>
-            <goals>
-              <goal>javadoc-no-fork</goal>
-            </goals>
-            <configuration>
-              <outputDirectory>${project.reporting.outputDirectory}</outputDirectory>
-            </configuration>
           </execution>
         </executions>
       </plugin>

@@ -1,4 +1,4 @@
-<!-- What an operator unpacks: the command, its jar and a settings file. -->
+<!-- What an operator unpacks: the command, its jar, a settings file, and the files for Prometheus and Grafana. -->
 <assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0">
   <id>bin</id>
   <formats>
@@ -15,6 +15,14 @@
     <file>
       <source>conf/carabiner.yaml</source>
       <outputDirectory>conf</outputDirectory>
+    </file>
+    <file>
+      <source>docker/alerts.yaml</source>
+      <outputDirectory>monitoring</outputDirectory>
+    </file>
+    <file>
+      <source>docker/grafana.json</source>
+      <outputDirectory>monitoring</outputDirectory>
     </file>
     <file>
       <source>LICENSE</source>

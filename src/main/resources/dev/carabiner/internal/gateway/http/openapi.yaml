@@ -1157,7 +1157,7 @@ paths:
                       group: 117667706470400000/5d0c7c5e@10.0.0.1:5901
                       generation: 4
                       begun: '2026-11-23T02:05:14.210Z'
-                    version: 0.4.0
+                    version: 0.5.0
                     started: '2026-11-23T02:05:11Z'
                     format: 6
                     unusableFiles: []
@@ -2157,7 +2157,7 @@ components:
           schema: {$ref: '#/components/schemas/Error'}
           examples:
             member:
-              value: {error: {code: not_found, message: 'name: node-9 (expected: the name of a member)', details: {}}}
+              value: {error: {code: not_found, message: 'name: node-9 (expected: the name of a running member; one that has died or left needs no drain)', details: {}}}
     MethodNotAllowed:
       description: '`method_not_allowed`: the path does not support this method. `Allow` lists those that it supports.'
       headers:
@@ -2370,5 +2370,5 @@ components:
             incarnation: 3
             format: 6
             votes: true
-            release: 0.4.0
+            release: 0.5.0
         version: 7
