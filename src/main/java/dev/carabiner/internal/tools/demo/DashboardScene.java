@@ -3,7 +3,10 @@ package dev.carabiner.internal.tools.demo;
 import dev.carabiner.Carabiner;
 import dev.carabiner.LockOptions;
 import io.vertx.core.Future;
+import io.vertx.core.Timer;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 
 /** Workers that take turns at a few locks, so that the dashboard has something to show. Each member has one for each lock. */
@@ -14,6 +17,7 @@ final class DashboardScene {
             new Job("demo/stock", "shipping", 700),
             new Job("demo/report", "reports", 2_000));
 
+    private final Set<Timer> timers = ConcurrentHashMap.newKeySet();
     private volatile boolean stopped;
 
     private record Job(String lock, String team, long longestMillis) {}
@@ -29,8 +33,10 @@ final class DashboardScene {
         }
     }
 
+    /** Ends all turns at once, while the members still have a quorum for the releases. */
     void stop() {
         stopped = true;
+        timers.forEach(Timer::cancel);
     }
 
     /** Goes on after a failure, because a user may break a lease on the dashboard. Ends with its member. */
@@ -44,9 +50,12 @@ final class DashboardScene {
     }
 
     private Future<Void> spendTime(Carabiner member, Job job) {
-        return stopped
-                ? Future.succeededFuture()
-                : member.vertx()
-                        .timer(ThreadLocalRandom.current().nextLong(job.longestMillis() / 4, job.longestMillis()));
+        if (stopped) {
+            return Future.succeededFuture();
+        }
+        Timer timer = member.vertx()
+                .timer(ThreadLocalRandom.current().nextLong(job.longestMillis() / 4, job.longestMillis()));
+        timers.add(timer);
+        return timer.andThen(over -> timers.remove(timer));
     }
 }
