@@ -38,7 +38,7 @@ final class PublishedArtifactsIT {
         Programs.require("gpg");
         client = CLIENT.formatted(MavenRun.version());
         Path project = folder.resolve("project");
-        for (String part : List.of("pom.xml", ".mvn", "LICENSE", "conf", "src/main", "src/assembly")) {
+        for (String part : List.of("pom.xml", ".mvn", "LICENSE", "conf", "docker", "src/main", "src/assembly")) {
             MavenRun.copy(Path.of(part), project.resolve(part));
         }
         Path keys = Files.createDirectory(
