@@ -162,12 +162,11 @@ public final class CarabinerClient {
 
     private static void warnOfClearText(ClientOptions options, Credentials credentials) {
         if ((options.trust().isPresent() || options.certificate().isPresent())
-                && options.addresses().stream().map(Address::parse).noneMatch(Address::tls)) {
+                && Address.allOf(options).stream().noneMatch(Address::tls)) {
             LOG.log(Level.WARNING, "{0}: the options for TLS have no effect; use https or wss", options.addresses());
         }
         if (credentials.exist()) {
-            options.addresses().stream()
-                    .map(Address::parse)
+            Address.allOf(options).stream()
                     .filter(address -> !address.tls() && !address.isLoopback())
                     .forEach(address ->
                             LOG.log(Level.WARNING, "{0}: the credential is sent in clear text; use wss", address));

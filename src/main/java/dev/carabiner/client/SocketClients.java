@@ -69,8 +69,6 @@ final class SocketClients {
                 .setClosingTimeout(1)
                 .setMaxFrameSize(RESPONSE_BYTES_LIMIT)
                 .setMaxMessageSize(RESPONSE_BYTES_LIMIT);
-        options.trust().ifPresent(sockets::setTrustOptions);
-        options.certificate().ifPresent(sockets::setKeyCertOptions);
         return vertx.createWebSocketClient(sockets);
     }
 
