@@ -22,7 +22,7 @@ final class DistantJoinIT {
     void member_thatAwaitsTheIdOfAConnectedPeer_formsNoSecondGroup(Vertx vertx) throws Exception {
         try (PlainMembers members = new PlainMembers(3, Map.of());
                 Warnings warnings = Warnings.open()) {
-            int port = members.nextPort();
+            int port = members.settings().nextPort();
             Vertx first = members.start(Map.of("cluster.meshPort", Integer.toString(port)));
             assertThat(count(first)).isEqualTo(1);
 

@@ -122,7 +122,7 @@ final class DropInIT {
     void getLock_besideAMemberThatJoined_isOneServiceForBoth() throws Exception {
         try (ThreeMembers joined = ThreeMembers.start(1, 0, Map.of());
                 TestClients clients = new TestClients();
-                PlainMembers plain = PlainMembers.beside(joined, 2)) {
+                PlainMembers plain = PlainMembers.beside(joined)) {
             Carabiner carabiner = joined.member(0);
             TestClient client = clients.socket(carabiner);
             Vertx application = plain.start();
@@ -157,7 +157,7 @@ final class DropInIT {
     void drain_ofAnApplication_takesItOutOfTheRingAndLeavesItsLocksToIt() throws Exception {
         try (ThreeMembers joined = ThreeMembers.start(1, 0, Map.of("locks.spread", "true"));
                 TestClients clients = new TestClients();
-                PlainMembers plain = PlainMembers.beside(joined, 2)) {
+                PlainMembers plain = PlainMembers.beside(joined)) {
             TestClient operator = clients.socket(joined.member(0));
             Vertx application = plain.start();
             Lock held = lock(application, "kept");
@@ -200,7 +200,7 @@ final class DropInIT {
     void release_thatIsStale_freesNoLeaseAndIsLogged() throws Exception {
         try (ThreeMembers joined = ThreeMembers.start(1, 0, Map.of());
                 TestClients clients = new TestClients();
-                PlainMembers plain = PlainMembers.beside(joined, 2);
+                PlainMembers plain = PlainMembers.beside(joined);
                 Warnings warnings = Warnings.open()) {
             TestClient operator = clients.socket(joined.member(0));
             Vertx application = plain.start();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.carabiner.cluster.CarabinerClusterManager;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.config.CarabinerOptions;
+import dev.carabiner.internal.cli.ChildProcess;
 import dev.carabiner.internal.hazelcast.ClusterMember;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -95,10 +96,10 @@ final class DropInLeaveIT {
     @Test
     void death_ofAProcessThatHolds_freesItsLockAtItsTimeToLive(@TempDir Path directory) throws Exception {
         try (ThreeMembers cluster = ThreeMembers.start(1, 0, Map.of("locks.spread", "true"));
-                PlainMembers members = PlainMembers.beside(cluster, 1);
-                LockHolder holder = LockHolder.start(directory, members, "mortal")) {
+                PlainMembers members = PlainMembers.beside(cluster);
+                ChildProcess holder = LockHolder.start(directory, members, "mortal")) {
             Carabiner staying = cluster.member(0);
-            holder.awaitHeld(Duration.ofSeconds(60));
+            holder.awaitLine(LockHolder.HELD::equals, Duration.ofSeconds(60));
             Future<Lock> next = staying.vertx().sharedData().getLockWithTimeout("mortal", 60_000);
             // The lease is renewed while its holder lives.
             TestCluster.awaitUntil(
@@ -107,7 +108,7 @@ final class DropInLeaveIT {
 
             long begun = System.nanoTime();
             long left = holderOf(staying, "mortal").getLong("remaining");
-            holder.kill();
+            holder.process().destroyForcibly();
             next.await(40, TimeUnit.SECONDS).release();
             Duration took = Duration.ofNanos(System.nanoTime() - begun);
 

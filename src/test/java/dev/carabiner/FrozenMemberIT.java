@@ -38,7 +38,7 @@ final class FrozenMemberIT {
     @Test
     void holders_besideAFrozenMemberThatHasAllMaps_keepAndReleaseTheirLeases() throws Exception {
         try (ThreeMembers members = ThreeMembers.start();
-                PlainMembers applications = PlainMembers.beside(members, 1);
+                PlainMembers applications = PlainMembers.beside(members);
                 ConsumerProcess node = startNode(members, Map.of("CARABINER_CLUSTER_EXPEL_AFTER", "60s"))) {
             node.await(Pattern.compile("carabiner ready"));
             Vertx newcomer = applications.start(Map.of("cluster.raft", "3"));

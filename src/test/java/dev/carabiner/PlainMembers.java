@@ -1,64 +1,44 @@
 package dev.carabiner;
 
 import dev.carabiner.cluster.CarabinerClusterManager;
-import dev.carabiner.cluster.TestCluster;
-import dev.carabiner.config.CarabinerOptions;
+import dev.carabiner.cluster.ClusterSettings;
 import dev.carabiner.internal.hazelcast.ClusterMember;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.util.ArrayList;
-import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.Collectors;
 
 /**
  * Applications that use the cluster manager and configure nothing else for their locks, on loopback
  * and free ports. {@code VertxExtension} would start one at a time, but they wait for each other.
  */
 final class PlainMembers implements AutoCloseable {
-    private final Map<String, String> common;
-    private final Deque<Integer> ports;
+    private final ClusterSettings settings;
     private final List<Vertx> members = new ArrayList<>();
 
-    /** @param most the largest number of members that may start, one after the other or at once */
-    PlainMembers(int most, Map<String, String> settings) {
-        this.ports = TestCluster.freePorts(most);
-        this.common = new HashMap<>(settings);
-        common.putIfAbsent("cluster.name", "test-" + UUID.randomUUID());
-        common.putIfAbsent(
-                "cluster.join",
-                ports.stream().limit(2).map(port -> "127.0.0.1:" + port).collect(Collectors.joining(",")));
+    /** @param count how many members will start. The join list names the first two */
+    PlainMembers(int count, Map<String, String> settings) {
+        this.settings = new ClusterSettings(Math.min(count, 2), settings);
     }
 
     /** Creates applications in the cluster of a member that serves others too. */
-    static PlainMembers beside(ThreeMembers joined, int most) {
+    static PlainMembers beside(ThreeMembers joined) {
         Carabiner member = joined.member(0);
         String name = ClusterMember.of(member.vertx()).clusterName();
-        return new PlainMembers(most, Map.of("cluster.name", name, "cluster.join", member.clusterAddress()));
+        return new PlainMembers(1, Map.of("cluster.name", name, "cluster.join", member.clusterAddress()));
     }
 
-    /** The settings of a member, apart from its own ports. */
-    Map<String, String> common() {
-        return Map.copyOf(common);
-    }
-
-    int nextPort() {
-        return ports.remove();
+    ClusterSettings settings() {
+        return settings;
     }
 
     /** Creates the cluster manager of one more member. */
     CarabinerClusterManager manager(Map<String, String> overriding) {
-        Map<String, String> all = new HashMap<>(common);
-        all.put("cluster.port", Integer.toString(TestCluster.freePorts(1).remove()));
-        all.put("cluster.meshPort", Integer.toString(nextPort()));
-        all.putAll(overriding);
-        return new CarabinerClusterManager(CarabinerOptions.defaults().with(all));
+        return new CarabinerClusterManager(settings.nextMember(overriding));
     }
 
     Future<Vertx> begin(VertxOptions options, Map<String, String> overriding) {

@@ -164,11 +164,15 @@ final class RemoteModeIT {
     @Test
     void join_besideAnApplicationOfTheLastRelease_isRefusedInEitherOrder(@TempDir Path folder) throws Exception {
         try (PlainMembers members = new PlainMembers(2, Map.of())) {
-            int oldPort = members.nextPort();
+            int oldPort = members.settings().nextPort();
             CarabinerOptions options = CarabinerOptions.defaults()
-                    .with(members.common())
+                    .with(members.settings().common())
                     .with(remote(node))
-                    .with(Map.of("cluster.port", "0", "cluster.meshPort", Integer.toString(members.nextPort())));
+                    .with(Map.of(
+                            "cluster.port",
+                            "0",
+                            "cluster.meshPort",
+                            Integer.toString(members.settings().nextPort())));
             Vertx ours = applications.start(new CarabinerClusterManager(options));
             try (ChildProcess old = startRelease(folder, members, oldPort)) {
                 old.awaitError(
@@ -187,8 +191,8 @@ final class RemoteModeIT {
 
     private static ChildProcess startRelease(Path folder, PlainMembers members, int meshPort) {
         Map<String, String> environment = Map.of(
-                "CARABINER_CLUSTER_NAME", members.common().getOrDefault("cluster.name", ""),
-                "CARABINER_CLUSTER_JOIN", members.common().getOrDefault("cluster.join", ""),
+                "CARABINER_CLUSTER_NAME", members.settings().common().getOrDefault("cluster.name", ""),
+                "CARABINER_CLUSTER_JOIN", members.settings().common().getOrDefault("cluster.join", ""),
                 "CARABINER_CLUSTER_MESH_PORT", Integer.toString(meshPort),
                 "CARABINER_CLUSTER_PORT", "0",
                 "CARABINER_HTTP_PORT", "0");

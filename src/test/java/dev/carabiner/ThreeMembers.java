@@ -2,6 +2,7 @@ package dev.carabiner;
 
 import com.hazelcast.core.HazelcastInstance;
 import dev.carabiner.build.StartTimeout;
+import dev.carabiner.cluster.ClusterSettings;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.config.CarabinerOptions;
 import io.vertx.core.Future;
@@ -14,11 +15,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.Collectors;
 
 /**
  * Starts real members of one cluster in this JVM, on loopback and free ports, with a cluster name
@@ -28,10 +27,10 @@ import java.util.stream.Collectors;
 public final class ThreeMembers implements AutoCloseable {
     private final List<Carabiner> members = new CopyOnWriteArrayList<>();
     private final List<CarabinerOptions> options = new ArrayList<>();
-    private final Map<String, String> common;
+    private final ClusterSettings settings;
 
-    private ThreeMembers(Map<String, String> common) {
-        this.common = common;
+    private ThreeMembers(ClusterSettings settings) {
+        this.settings = settings;
     }
 
     /** Starts three members with Raft, all at once, because they wait for each other. */
@@ -45,25 +44,16 @@ public final class ThreeMembers implements AutoCloseable {
      * @param raft the number of Raft members; 0 for {@code auto}
      */
     public static ThreeMembers start(int count, int raft, Map<String, String> settings) throws Exception {
-        List<Integer> ports = List.copyOf(TestCluster.freePorts(count));
-        String join = ports.stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
-        Map<String, String> common = new HashMap<>(Map.of(
-                "cluster.name",
-                "test-" + UUID.randomUUID(),
-                "cluster.join",
-                join,
-                "cluster.raft",
-                raft == 0 ? "auto" : Integer.toString(raft),
-                "http.port",
-                "0"));
+        Map<String, String> common =
+                new HashMap<>(Map.of("cluster.raft", raft == 0 ? "auto" : Integer.toString(raft), "http.port", "0"));
         if (raft > 0) {
             common.put("locks.coldStartGrace", "1s"); // The minimum: every cluster waits for it before its first grant.
         }
         common.putAll(settings);
-        ThreeMembers started = new ThreeMembers(common);
+        ThreeMembers started = new ThreeMembers(new ClusterSettings(count, common));
         List<Future<Carabiner>> starting = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            starting.add(started.join(i, ports.get(i)));
+            starting.add(started.join(i));
         }
         // A start from a data directory may be the recovery that is tested.
         boolean isSetUp = !settings.containsKey("data.dir");
@@ -84,21 +74,16 @@ public final class ThreeMembers implements AutoCloseable {
                 .allMatch(member -> member.ring().snapshot().members().size() >= count));
     }
 
-    private Future<Carabiner> join(int index, int port) {
-        Map<String, String> all = new HashMap<>(common);
-        all.putIfAbsent("name", "member-" + (index + 1));
-        all.putIfAbsent(
-                "cluster.port", Integer.toString(TestCluster.freePorts(1).remove()));
-        all.putIfAbsent("cluster.meshPort", Integer.toString(port));
-        CarabinerOptions own = CarabinerOptions.defaults().with(all);
+    private Future<Carabiner> join(int index) {
+        String name = settings.common().getOrDefault("name", "member-" + (index + 1));
+        CarabinerOptions own = settings.nextMember(Map.of("name", name));
         options.add(own);
         return Carabiner.join(new VertxOptions(), own);
     }
 
     /** Starts one more member. */
     public Carabiner startAnother() throws Exception {
-        int port = TestCluster.freePorts(1).iterator().next();
-        Carabiner another = join(members.size(), port).await(60, TimeUnit.SECONDS);
+        Carabiner another = join(members.size()).await(60, TimeUnit.SECONDS);
         members.add(another);
         return another;
     }

@@ -57,7 +57,7 @@ public final class ThreeWithVictim implements AutoCloseable {
 
     /** The address at which the victim serves HTTP. */
     public String victimUrl() {
-        return victim.out().get(0).replaceAll(".* http=(\\S+) .*", "$1");
+        return victim.readyField("http");
     }
 
     /** The addresses of all members. */

@@ -43,7 +43,7 @@ public class VertxLockContractIT extends ClusteredAsynchronousLockTest {
     static void startShared(Function<ThreeMembers, Map<String, String>> remote) throws Exception {
         operated = ThreeMembers.start(1, 0, Map.of());
         settings = remote.apply(operated);
-        lasting = settings.isEmpty() ? PlainMembers.beside(operated, 3) : new PlainMembers(3, settings);
+        lasting = settings.isEmpty() ? PlainMembers.beside(operated) : new PlainMembers(3, settings);
         shared = lasting.start(3, new VertxOptions());
     }
 

@@ -55,7 +55,7 @@ final class KilledMemberIT {
             Map<String, String> settings = Map.of("cluster.name", cluster, "cluster.join", "127.0.0.1:" + port);
             try (ThreeMembers others = ThreeMembers.start(2, 3, settings)) {
                 victim.awaitStart(START_TIMEOUT);
-                URI gateway = URI.create(victim.out().get(0).replaceAll(".* http=(\\S+) .*", "$1"));
+                URI gateway = URI.create(victim.readyField("http"));
                 killed(vertx, victim, gateway, others);
             }
         }

@@ -19,7 +19,6 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
@@ -38,9 +37,6 @@ public final class TestCluster implements AutoCloseable {
     /** The time limit of every wait in this class. */
     public static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-    /** Ports for members that join later. */
-    private static final int SPARE_PORTS = 5;
-
     /** Above the default ports of services, and below the range from which systems assign ports. */
     private static final int FIRST_PORT = 12_000;
 
@@ -53,8 +49,7 @@ public final class TestCluster implements AutoCloseable {
             new AtomicInteger(PORT_STEP * ThreadLocalRandom.current().nextInt(1 << 27)
                     + Integer.parseInt(System.getProperty("carabiner.fork", "1")) % PORT_STEP);
 
-    private final Map<String, String> settings;
-    private final Deque<Integer> freePorts;
+    private final ClusterSettings settings;
     private final List<Node> nodes = new CopyOnWriteArrayList<>();
 
     /** One member, running or killed. */
@@ -70,15 +65,7 @@ public final class TestCluster implements AutoCloseable {
     }
 
     private TestCluster(int size, Map<String, String> settings) {
-        this.freePorts = freePorts(size + SPARE_PORTS);
-        this.settings = new HashMap<>(settings);
-        this.settings.put("cluster.name", "test-" + UUID.randomUUID());
-        this.settings.put(
-                "cluster.join",
-                freePorts.stream()
-                        .limit(Math.max(1, size))
-                        .map(port -> "127.0.0.1:" + port)
-                        .collect(Collectors.joining(",")));
+        this.settings = new ClusterSettings(Math.max(1, size), settings);
     }
 
     /**
@@ -140,19 +127,16 @@ public final class TestCluster implements AutoCloseable {
 
     /** Options of one more member of this cluster, on a port of its own. */
     public CarabinerOptions options(Map<String, String> overriding) {
-        Map<String, String> all = new HashMap<>(settings);
-        all.put("cluster.port", Integer.toString(freePorts(1).remove()));
-        all.put("cluster.meshPort", Integer.toString(freePorts.remove()));
+        Map<String, String> all = new HashMap<>(overriding);
         // The first members may all have gone.
-        all.put(
+        all.putIfAbsent(
                 "cluster.join",
                 Stream.concat(
-                                Stream.of(settings.get("cluster.join")),
+                                Stream.of(settings.common().get("cluster.join")),
                                 nodes.stream().map(node -> node.member().clusterAddress()))
                         .distinct()
                         .collect(Collectors.joining(",")));
-        all.putAll(overriding);
-        return CarabinerOptions.defaults().with(all);
+        return settings.nextMember(all);
     }
 
     public List<Node> nodes() {

@@ -133,6 +133,11 @@ public final class ChildProcess implements AutoCloseable {
         return lines(out);
     }
 
+    /** Returns a field, such as {@code http}, of the line with which a member said that it is ready. */
+    public String readyField(String name) {
+        return out().get(0).replaceAll(".* " + name + "=(\\S+) .*", "$1");
+    }
+
     public List<String> err() {
         return lines(err);
     }

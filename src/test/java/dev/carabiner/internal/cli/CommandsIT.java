@@ -140,7 +140,7 @@ class CommandsIT {
                 "--mesh-port",
                 Integer.toString(TestCluster.freePorts(1).iterator().next()))) {
             node.awaitStart(BOUND);
-            String http = node.out().get(0).replaceAll(".* http=(\\S+) .*", "$1");
+            String http = node.readyField("http");
             try (ChildProcess lock = ChildProcess.start(
                     directory,
                     Map.of("CARABINER_URL", http),

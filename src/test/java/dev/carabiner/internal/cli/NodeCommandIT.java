@@ -64,7 +64,7 @@ class NodeCommandIT {
         try (ChildProcess first = node("--name", "first");
                 ChildProcess second = nodeAfter(first, "members=1", "--name", "second")) {
             second.awaitStart(START_TIMEOUT);
-            String http = first.out().get(0).replaceAll(".* http=(\\S+) .*", "$1");
+            String http = first.readyField("http");
 
             String drain = http + "/v1/members/second/drain";
             HttpResponse<String> answer = postUntilNot(NOT_FOUND, drain); // The first may not see the second yet.

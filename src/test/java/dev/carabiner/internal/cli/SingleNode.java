@@ -73,7 +73,7 @@ record SingleNode(ChildProcess process) implements AutoCloseable {
 
     private String ready(String field) throws InterruptedException {
         process.awaitLine(line -> line.startsWith("carabiner ready "), TIMEOUT);
-        return process.out().get(0).replaceAll(".* " + field + "=(\\S+) .*", "$1");
+        return process.readyField(field);
     }
 
     /** Waits for the process to fail, and returns the one line in which it says why. */
