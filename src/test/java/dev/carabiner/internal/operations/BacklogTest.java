@@ -301,6 +301,44 @@ final class BacklogTest {
     }
 
     @Test
+    void releases_besideAFloodOfAcquires_keepTheirPlacesWhileTheOwnerWorks() {
+        cluster.delay(Duration.ofMillis(80));
+        burst(900);
+        List<Future<Released>> releases = IntStream.range(0, 300)
+                .mapToObj(i -> crowd.release(new ReleaseArgs(LAST, Duration.ZERO), Principal.ANYBODY))
+                .toList();
+
+        cluster.time.passMillis(9_000);
+
+        assertThat(releases).extracting(LockTestCluster::code).containsOnly(ErrorCode.LOST);
+    }
+
+    @Test
+    void burst_overSeveralShards_givesEachItsShareOfTheWindow() {
+        LockTestCluster sharded = new LockTestCluster();
+        sharded.shards = 4;
+        List.of("m1", "m2")
+                .forEach(id -> sharded.add(id, TestLimits.withWindow(LockLimits.DEFAULT, 16), Duration.ZERO));
+        sharded.ring(1, List.of("m1"), List.of("m2"));
+        sharded.time.passMillis(1_000);
+        sharded.delay(Duration.ofMillis(10));
+        LockMember sender = sharded.member("m2");
+        int[] grantsByShard = new int[sharded.shards];
+
+        for (int i = 0; i < 900; i++) {
+            LeaseKey key = new LeaseKey(new LockName("order/" + i), new LeaseId("a"));
+            LeaseRequest request = new LeaseRequest(key, LockMode.EXCLUSIVE, 1, 1, 60_000, "", "{}", "");
+            sender.coordinator()
+                    .acquire(request, 60_000, "crowd")
+                    .onSuccess(grant -> grantsByShard[sender.shardOf(key)]++);
+        }
+        sharded.time.passMillis(450); // About 20 round trips, each with 4 acquires for a shard.
+
+        assertThat(IntStream.of(grantsByShard))
+                .allSatisfy(grants -> assertThat(grants).isBetween(75, 100));
+    }
+
+    @Test
     void wait_thatEndsJustAfterItsTurn_getsTheFreeLock() {
         burst(5);
 

@@ -65,6 +65,11 @@ final class LoadMutants {
                     failing("LockRouterTest#release_behindTheFloodOfAnotherConnection_takesTurnsWithIt"),
                     edit("CallTarget", "priority, sender", "priority, SHARED")),
             Mutant.of(
+                    "a shard takes the whole window",
+                    "A burst is spread over its shards.",
+                    failing("BacklogTest#burst_overSeveralShards_givesEachItsShareOfTheWindow"),
+                    edit("AcquireBacklog", "turns.add(shard)", "turns.push(shard)")),
+            Mutant.of(
                     "a bulk renewal is repeated early",
                     "Late responses do not multiply renewals.",
                     failing("RenewalScheduleTest#lateResponseInBulk_isAwaitedUntilTheNextRenewalIsDue"),

@@ -203,13 +203,19 @@ final class AcquireBacklog {
         }
     }
 
+    /**
+     * The shards take turns. If one took the whole pool, its acquires and their releases would queue
+     * in the {@link LockRouter}, where each shard is sure only of its share.
+     */
     private void fillWindow() {
-        int[] shards = readyShards.stream().toArray();
+        Deque<Integer> turns = new ArrayDeque<>();
+        readyShards.stream().forEach(turns::add);
         readyShards.clear();
-        for (int shard : shards) {
-            RoundRobin<Node> byConnection = queues.get(shard);
-            while (!byConnection.isEmpty() && window.hasRoom(shard)) {
-                admit(byConnection.nextTurn());
+        while (!turns.isEmpty()) {
+            int shard = turns.remove();
+            if (!queues.get(shard).isEmpty() && window.hasRoom(shard)) {
+                admit(queues.get(shard).nextTurn());
+                turns.add(shard);
             }
         }
     }

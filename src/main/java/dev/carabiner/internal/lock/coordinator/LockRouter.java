@@ -77,12 +77,13 @@ public final class LockRouter {
     public Call call(
             CallTarget target, Duration limit, Function<AttemptId, LockCommand> command, BooleanSupplier isWanted) {
         long start = ports.ticker().nanoTime();
-        boolean isRelease = target.priority() == CallPriority.RELEASE;
-        // A flood of acquires can stall an owner for seconds.
-        Duration timeout = isRelease && backlogSize.getAsInt() >= FLOOD_THRESHOLD ? limit.multipliedBy(2) : limit;
-        if (!isRelease || pendingLike(target) < FLOOD_THRESHOLD) {
-            return call(new Call.Plan(target, command, start + timeout.toNanos(), isWanted));
+        boolean acquiresFlood = backlogSize.getAsInt() >= FLOOD_THRESHOLD;
+        boolean isFlood = acquiresFlood || pendingLike(target) >= FLOOD_THRESHOLD;
+        if (target.priority() != CallPriority.RELEASE || !isFlood) {
+            return call(new Call.Plan(target, command, start + limit.toNanos(), isWanted));
         }
+        // A flood of acquires can stall an owner for seconds.
+        Duration timeout = acquiresFlood ? limit.multipliedBy(2) : limit;
         // While the owner replies to other calls, the release keeps its place in the queue. If it
         // failed, the holder would only retry it at the end of the queue.
         BooleanSupplier isWorthWaiting = () -> isWanted.getAsBoolean()

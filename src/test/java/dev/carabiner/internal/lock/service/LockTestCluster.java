@@ -66,6 +66,11 @@ public final class LockTestCluster {
 
     public long historyBytes;
 
+    /** The number of shards of members that are added from now on. {@link #register} belongs to the first. */
+    public int shards = 1;
+
+    private final Map<Integer, ScriptedRegister> registers = new HashMap<>(Map.of(0, register));
+
     private BiPredicate<String, MemberMessage> lost = (to, message) -> false;
     private Duration delay = Duration.ofMillis(1);
 
@@ -90,14 +95,18 @@ public final class LockTestCluster {
 
     public void add(String id, LockLimits limits, Duration grace) {
         ManualRing ring = new ManualRing();
-        LockSettings settings = new LockSettings(1, true, durable, grace, limits, 1_000, waitBytes, historyBytes);
+        LockSettings settings = new LockSettings(shards, true, durable, grace, limits, 1_000, waitBytes, historyBytes);
         ScriptedBus bus = new ScriptedBus((to, bytes) -> deliver(to, MemberMessageCodec.decode(bytes)));
-        LockPorts ports = new LockPorts(id, time, time, bus, shard -> register, () -> Distances.NONE, observer);
+        LockPorts ports = new LockPorts(id, time, time, bus, this::registerOf, () -> Distances.NONE, observer);
         LockMember member = new LockMember(ports, ring, settings);
         members.put(id, member);
         rings.put(id, ring);
         buses.put(id, bus);
         member.start();
+    }
+
+    private ScriptedRegister registerOf(int shard) {
+        return registers.computeIfAbsent(shard, first -> new ScriptedRegister(time));
     }
 
     private void deliver(String to, MemberMessage message) {
