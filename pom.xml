@@ -1012,7 +1012,7 @@
             <configuration>
               <groups>(${it.tags}) &amp; !alone</groups>
               <forkCount>3</forkCount>
-              <!-- Starts with the root package. Its tests mostly wait, which leaves room for the two tests of upgrades. -->
+              <!-- Starts with api, artifacts and cluster, so that their long tests do not run last and alone. -->
               <runOrder>alphabetical</runOrder>
               <!-- They compete for ports and processors. RunReport fails the build for a retry with any other cause. -->
               <rerunFailingTestsCount>1</rerunFailingTestsCount>

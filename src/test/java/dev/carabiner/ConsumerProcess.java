@@ -37,19 +37,19 @@ public final class ConsumerProcess implements AutoCloseable {
      *
      * @param modules where the class is, and others whose libraries the application has too
      */
-    static ConsumerProcess start(
+    public static ConsumerProcess start(
             Path directory, List<String> modules, Map<String, String> environment, String main, String... args) {
         String classPath = modules.stream().map(ConsumerProcess::path).collect(Collectors.joining(File.pathSeparator));
         return start(directory, classPath, environment, main, args);
     }
 
     /** Starts a main class of one module with the libraries of another, in place of its own. */
-    static ConsumerProcess start(Path directory, String module, String libraries, String main, String... args) {
+    public static ConsumerProcess start(Path directory, String module, String libraries, String main, String... args) {
         return start(directory, module, libraries(libraries), main, args);
     }
 
     /** The same, with these jars. */
-    static ConsumerProcess start(Path directory, String module, List<String> jars, String main, String... args) {
+    public static ConsumerProcess start(Path directory, String module, List<String> jars, String main, String... args) {
         String classPath = BUILT.resolve(module).resolve("target/classes")
                 + File.pathSeparator
                 + String.join(File.pathSeparator, jars);
@@ -57,7 +57,8 @@ public final class ConsumerProcess implements AutoCloseable {
     }
 
     /** Starts a main class of the program or of the tests. */
-    static ConsumerProcess start(Path directory, Map<String, String> environment, Class<?> main, String... args) {
+    public static ConsumerProcess start(
+            Path directory, Map<String, String> environment, Class<?> main, String... args) {
         List<String> command = TestJvm.java(TestJvm.programAndTests());
         command.add(main.getName());
         command.addAll(List.of(args));
@@ -65,7 +66,7 @@ public final class ConsumerProcess implements AutoCloseable {
     }
 
     /** Starts a main class with everything on the module path, and with no other flags for modules than these. */
-    static ConsumerProcess startModular(
+    public static ConsumerProcess startModular(
             Path directory, String module, List<String> flags, Map<String, String> environment, String main) {
         List<String> command = TestJvm.java();
         command.removeIf(word -> word.startsWith("--add-"));
@@ -110,7 +111,7 @@ public final class ConsumerProcess implements AutoCloseable {
 
     /** Waits until the application has written a line that contains this, and returns it. */
     @CanIgnoreReturnValue
-    MatchResult await(Pattern wanted) {
+    public MatchResult await(Pattern wanted) {
         try {
             TestCluster.awaitUntil(
                     wanted + " in the output",
@@ -134,18 +135,18 @@ public final class ConsumerProcess implements AutoCloseable {
     }
 
     /** Writes a line to the application's input. */
-    void tell(String line) throws IOException {
+    public void tell(String line) throws IOException {
         process.process().getOutputStream().write((line + "\n").getBytes(UTF_8));
         process.process().getOutputStream().flush();
     }
 
     /** Sends a signal, such as {@code STOP}. */
-    void signal(String name) throws IOException, InterruptedException {
+    public void signal(String name) throws IOException, InterruptedException {
         process.signal(name);
     }
 
     /** What the application has written so far. */
-    String text() {
+    public String text() {
         return process.out().stream().map(line -> line + "\n").collect(Collectors.joining());
     }
 

@@ -15,7 +15,7 @@ import java.util.concurrent.TimeoutException;
 /**
  * Sends requests to a member through one of its gateways; an error arrives as a {@link Refused}.
  */
-interface TestClient {
+public interface TestClient {
     /** The failures of an event bus request to a member that has just closed its gateways. */
     Set<ReplyFailure> MISSED = Set.of(ReplyFailure.NO_HANDLERS, ReplyFailure.ERROR);
 
@@ -65,10 +65,10 @@ interface TestClient {
     final class Refused extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        final int status;
-        final String code;
+        public final int status;
+        public final String code;
 
-        Refused(int status, String code) {
+        public Refused(int status, String code) {
             super(status + " " + code, null, false, false);
             this.status = status;
             this.code = code;

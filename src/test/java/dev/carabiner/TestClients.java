@@ -25,19 +25,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Creates clients outside the cluster, on a Vert.x of their own. */
-final class TestClients implements AutoCloseable {
+public final class TestClients implements AutoCloseable {
     private final Vertx vertx = Vertx.vertx();
     // Keep a reference, because Vert.x closes clients that are no longer referenced.
     private final HttpClient http = vertx.createHttpClient();
     private final WebSocketClient sockets = vertx.createWebSocketClient();
     private final List<Socket> open = new CopyOnWriteArrayList<>();
 
-    Vertx vertx() {
+    public Vertx vertx() {
         return vertx;
     }
 
     /** Plain HTTP. */
-    TestClient http(Carabiner member) {
+    public TestClient http(Carabiner member) {
         URI uri = URI.create(member.http());
         return (op, args) -> {
             String lock = URLEncoder.encode(args.getString("lock"), StandardCharsets.UTF_8)
@@ -71,14 +71,14 @@ final class TestClients implements AutoCloseable {
     }
 
     /** Opens a WebSocket of its own for this client. */
-    Socket socket(Carabiner member) throws TimeoutException {
+    public Socket socket(Carabiner member) throws TimeoutException {
         Socket socket = new Socket(open(member).await(10, TimeUnit.SECONDS));
         open.add(socket);
         return socket;
     }
 
     /** Opens a plain WebSocket. */
-    Future<WebSocket> open(Carabiner member) {
+    public Future<WebSocket> open(Carabiner member) {
         URI uri = URI.create(member.http());
         return sockets.connect(uri.getPort(), uri.getHost(), "/v1/ws");
     }
@@ -86,7 +86,7 @@ final class TestClients implements AutoCloseable {
     /**
      * Asks a member over HTTP to drain the member with this name; returns the answer or the error.
      */
-    JsonObject drain(Carabiner asked, String name) throws TimeoutException {
+    public JsonObject drain(Carabiner asked, String name) throws TimeoutException {
         URI uri = URI.create(asked.http());
         RequestOptions request = new RequestOptions()
                 .setHost(uri.getHost())
@@ -110,7 +110,7 @@ final class TestClients implements AutoCloseable {
     }
 
     /** Sends requests over one WebSocket, without waiting for answers in between. */
-    static final class Socket implements TestClient {
+    public static final class Socket implements TestClient {
         private final WebSocket socket;
         private final Map<Integer, Promise<JsonObject>> open = new HashMap<>();
         private final BlockingQueue<JsonObject> events = new LinkedBlockingQueue<>();
@@ -149,12 +149,12 @@ final class TestClients implements AutoCloseable {
         }
 
         /** The events so far, each as {@code {event, data}}, in order. */
-        BlockingQueue<JsonObject> events() {
+        public BlockingQueue<JsonObject> events() {
             return events;
         }
 
         /** Waits for the next event of that name and returns its data; skips other events. */
-        JsonObject awaitEvent(String name) throws InterruptedException {
+        public JsonObject awaitEvent(String name) throws InterruptedException {
             JsonObject event;
             do {
                 event = Objects.requireNonNull(events.poll(20, TimeUnit.SECONDS), "no " + name);
@@ -162,7 +162,7 @@ final class TestClients implements AutoCloseable {
             return event.getJsonObject("data");
         }
 
-        Future<Void> close() {
+        public Future<Void> close() {
             return socket.close();
         }
     }

@@ -2,7 +2,6 @@ package dev.carabiner.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.carabiner.JavaSurface;
 import dev.carabiner.config.SettingSurface;
 import dev.carabiner.internal.cli.CommandSurface;
 import dev.carabiner.internal.gateway.http.ProtocolSurface;

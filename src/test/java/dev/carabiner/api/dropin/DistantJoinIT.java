@@ -1,0 +1,58 @@
+package dev.carabiner.api.dropin;
+
+import static dev.carabiner.cluster.TestCluster.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.carabiner.Warnings;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.net.NetClient;
+import io.vertx.core.net.NetSocket;
+import io.vertx.junit5.VertxExtension;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** A member that may serve alone joins one whose responses take a while. */
+@ExtendWith(VertxExtension.class)
+final class DistantJoinIT {
+    /** Longer than a tick of the consensus, and far shorter than the timeouts of the mesh. */
+    private static final long DELAY_MILLIS = 400;
+
+    @Test
+    void member_thatAwaitsTheIdOfAConnectedPeer_formsNoSecondGroup(Vertx vertx) throws Exception {
+        try (PlainMembers members = new PlainMembers(3, Map.of());
+                Warnings warnings = Warnings.open()) {
+            int port = members.settings().nextPort();
+            Vertx first = members.start(Map.of("cluster.meshPort", Integer.toString(port)));
+            assertThat(count(first)).isEqualTo(1);
+
+            Vertx second = members.start(Map.of("cluster.join", "127.0.0.1:" + relayTo(vertx, port)));
+
+            assertThat(count(second)).isEqualTo(2);
+            assertThat(warnings.with("another group of this cluster")).isEmpty();
+        }
+    }
+
+    private static long count(Vertx member) {
+        return await(member.sharedData().getCounter("starts").compose(counter -> counter.incrementAndGet()));
+    }
+
+    /** Returns the port of a relay that delays what the member at this port sends. */
+    private static int relayTo(Vertx vertx, int port) {
+        NetClient client = vertx.createNetClient();
+        return await(vertx.createNetServer()
+                        .connectHandler(near -> {
+                            near.pause();
+                            client.connect(port, "127.0.0.1").onSuccess(far -> relay(vertx, near, far));
+                        })
+                        .listen(0, "127.0.0.1"))
+                .actualPort();
+    }
+
+    private static void relay(Vertx vertx, NetSocket near, NetSocket far) {
+        far.handler(bytes -> vertx.setTimer(DELAY_MILLIS, due -> near.write(bytes)));
+        far.closeHandler(closed -> vertx.setTimer(DELAY_MILLIS, due -> near.close()));
+        Future<Void> unused = near.pipeTo(far);
+    }
+}

@@ -1,0 +1,134 @@
+package dev.carabiner.api.dropin;
+
+import static dev.carabiner.api.dropin.HazelcastApplications.meshApart;
+import static dev.carabiner.cluster.TestCluster.await;
+import static dev.carabiner.cluster.TestCluster.awaitUntil;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.hazelcast.config.MapConfig;
+import dev.carabiner.Warnings;
+import dev.carabiner.client.ClientHealth;
+import dev.carabiner.client.ClientHealth.Status;
+import dev.carabiner.cluster.CarabinerClusterManager;
+import dev.carabiner.internal.hazelcast.ClusterMember;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxException;
+import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests that an application which is a member waits where it must, and says why. */
+final class DropInTroubleIT {
+    @AutoClose
+    private final HazelcastApplications applications = new HazelcastApplications();
+
+    @AutoClose
+    private final Warnings warnings = Warnings.open();
+
+    @Test
+    void member_thatCannotReachAListedOne_waitsAndNamesIt_untilThatWithdraws() {
+        Vertx first = applications.start(new CarabinerClusterManager(applications.instance(0), meshApart()));
+        String address = ClusterMember.of(first).clusterAddress();
+        await(ClusterMember.of(first).registersReady());
+        await(ClusterMember.of(first).mesh().close()); // Its port refuses now, as a firewall would.
+        CarabinerClusterManager manager = applications.manager(1, Map.of());
+        Vertx second = applications.start(manager);
+
+        assertThatThrownBy(() -> await(second.sharedData().getLock("shared")))
+                .hasMessageContainingAll("Timed out waiting to get lock shared", "cannot reach: " + address);
+        awaitUntil("a warning", () -> !warnings.with("cannot reach: " + address).isEmpty());
+        assertThat(await(manager.checkHealth()))
+                .returns(Status.DOWN, ClientHealth::status)
+                .asString()
+                .contains(address);
+
+        await(first.close()); // Its Hazelcast runs on.
+        await(second.sharedData().getLockWithTimeout("shared", 30_000)).release();
+        awaitUntil("health", () -> await(manager.checkHealth()).status() == Status.UP);
+    }
+
+    @Test
+    void getLock_afterTheQuorumIsLost_timesOutAndNamesTheMissingMember() {
+        CarabinerClusterManager manager = applications.manager(0, Map.of());
+        Vertx first = applications.start(manager);
+        await(first.sharedData().getLockWithTimeout("shared", 30_000)).release();
+        ClusterMember other = ClusterMember.of(applications.start(applications.manager(1, Map.of())));
+        awaitUntil("two voters", () -> other.raftStatus().members() == 2);
+
+        await(other.mesh().close());
+
+        assertThatThrownBy(() -> await(first.sharedData().getLockWithTimeout("shared", 12_000)))
+                .cause()
+                .isInstanceOf(VertxException.class)
+                .hasMessageStartingWith("Timed out waiting to get lock shared after 12000 ms")
+                .hasMessageContaining("cannot reach: " + other.clusterAddress());
+        assertThat(await(manager.checkHealth()).status()).isEqualTo(Status.DOWN);
+    }
+
+    @Test
+    void hazelcastMembers_withoutCarabiner_holdNobodyUp() {
+        var unused = applications.instance(0);
+        applications.start(new HazelcastClusterManager(applications.instance(1)));
+        CarabinerClusterManager manager = applications.manager(2, Map.of());
+        assertThat(await(manager.checkHealth()).status()).isEqualTo(Status.DOWN);
+
+        Vertx ours = applications.start(manager);
+
+        awaitUntil(
+                "health before the first lock",
+                () -> await(manager.checkHealth()).status() == Status.UP);
+        await(ours.close());
+        assertThat(await(manager.checkHealth()).status()).isEqualTo(Status.DOWN);
+    }
+
+    @Test
+    void member_withSettingsForAMap_warnsOfThoseWithout() {
+        for (int index = 0; index < 2; index++) {
+            CarabinerClusterManager manager = applications.manager(index, Map.of());
+            manager.getConfig()
+                    .addMapConfig(new MapConfig("carts").setTimeToLiveSeconds(2))
+                    .addMapConfig(new MapConfig("plain"));
+            applications.start(manager);
+        }
+        applications.start(applications.manager(2, Map.of()));
+
+        awaitUntil("two warnings", () -> warnings.with("without their settings").size() == 2);
+        assertThat(warnings.with("without their settings"))
+                .allMatch(line -> line.contains(applications.port(2) + " holds a part of the maps [carts] "));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void manager_withOptionsBesideAClusterXml_warns(boolean reloads, @TempDir Path classes) throws Exception {
+        Files.writeString(classes.resolve("cluster.xml"), "not even read");
+        Thread here = Thread.currentThread();
+        ClassLoader usual = here.getContextClassLoader();
+        CarabinerClusterManager manager;
+        try (URLClassLoader application =
+                new URLClassLoader(new URL[] {classes.toUri().toURL()}, usual)) {
+            here.setContextClassLoader(application);
+            manager = new PlainMembers(1, Map.of()).manager(Map.of());
+        } finally {
+            here.setContextClassLoader(usual);
+        }
+        if (reloads) {
+            manager.setConfig(manager.loadConfig());
+        }
+
+        applications.start(manager);
+
+        assertThat(warnings.with("ignoring the Hazelcast configuration"))
+                .singleElement()
+                .asString()
+                .contains("cluster.xml");
+    }
+}

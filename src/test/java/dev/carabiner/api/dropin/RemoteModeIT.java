@@ -1,0 +1,251 @@
+package dev.carabiner.api.dropin;
+
+import static dev.carabiner.api.dropin.HazelcastApplications.meshApart;
+import static dev.carabiner.cluster.TestCluster.await;
+import static dev.carabiner.cluster.TestCluster.awaitUntil;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.carabiner.Carabiner;
+import dev.carabiner.TestAuthority;
+import dev.carabiner.TestJvm;
+import dev.carabiner.ThreeMembers;
+import dev.carabiner.client.ClientHealth;
+import dev.carabiner.client.ClientHealth.Status;
+import dev.carabiner.cluster.CarabinerClusterManager;
+import dev.carabiner.config.CarabinerOptions;
+import dev.carabiner.internal.access.NewToken;
+import dev.carabiner.internal.cli.ChildProcess;
+import dev.carabiner.internal.hazelcast.ClusterMember;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxException;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.shareddata.Counter;
+import io.vertx.core.shareddata.Lock;
+import io.vertx.core.shareddata.SharedData;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests applications with {@code remote.members}. */
+final class RemoteModeIT {
+    private static ThreeMembers node;
+
+    private final String prefix = UUID.randomUUID() + "/";
+
+    @AutoClose
+    private final HazelcastApplications applications = new HazelcastApplications();
+
+    @BeforeAll
+    static void start() throws Exception {
+        node = ThreeMembers.start(1, 0, Map.of("locks.wait.max", "1s"));
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        node.close();
+    }
+
+    private Map<String, String> remote(ThreeMembers nodes) {
+        return Map.of("remote.members", String.join(",", nodes.urls()), "remote.prefix", prefix);
+    }
+
+    private static Future<Lock> lock(Vertx vertx, long millis) {
+        return vertx.sharedData().getLockWithTimeout("shared", millis);
+    }
+
+    private static Future<Long> count(Vertx vertx) {
+        return vertx.sharedData().getCounter("orders").compose(Counter::incrementAndGet);
+    }
+
+    private static void awaitHealth(CarabinerClusterManager manager, Status status, String words) {
+        awaitUntil(status + ", with: " + words, () -> {
+            ClientHealth health = await(manager.checkHealth());
+            return health.status() == status && health.reason().contains(words);
+        });
+    }
+
+    @Test
+    @Tag("core")
+    void locksAndCounters_areThoseOfTheCluster_andOutlastTheApplication() {
+        SharedData ofNode = node.member(0).vertx().sharedData();
+        Lock rival = await(ofNode.getLock(prefix + "shared"));
+        Vertx first = applications.start(applications.manager(0, remote(node)));
+        Future<Lock> longerThanTheGatewayAllows = lock(first, 60_000);
+        assertThatThrownBy(() -> await(lock(first, 2_500)))
+                .cause()
+                .isInstanceOf(VertxException.class)
+                .hasMessageStartingWith("Timed out waiting to get lock shared after 2500 ms");
+        rival.release();
+        assertThat(await(longerThanTheGatewayAllows)).isNotNull();
+        assertThat(await(count(first))).isEqualTo(1);
+
+        await(first.close());
+
+        await(ofNode.getLockWithTimeout(prefix + "shared", 5_000)).release();
+        assertThat(await(ofNode.getCounter(prefix + "orders").compose(Counter::get)))
+                .isEqualTo(1);
+        assertThat(node.member(0).ring().snapshot().members()).hasSize(1);
+    }
+
+    @Test
+    void application_startedWhileTheClusterIsDown_servesLater_andKeepsItsLockThroughARestart(@TempDir Path data)
+            throws Exception {
+        try (ThreeMembers durable = ThreeMembers.start(1, 0, Map.of("data.dir", data.toString()))) {
+            CarabinerClusterManager manager = applications.manager(0, remote(durable));
+            await(durable.member(0).close());
+            Vertx vertx = applications.start(manager);
+            Future<Long> counted = count(vertx);
+            assertThatThrownBy(() -> await(lock(vertx, 100)))
+                    .cause()
+                    .isInstanceOf(VertxException.class)
+                    .hasMessageContainingAll(
+                            "Timed out waiting", durable.member(0).http());
+            assertThatThrownBy(() -> await(counted)).hasMessageContaining("no member responded");
+            awaitHealth(manager, Status.DOWN, "refused");
+
+            Future<Lock> waiting = lock(vertx, 60_000);
+            for (int worker = 0; worker < VertxOptions.DEFAULT_WORKER_POOL_SIZE; worker++) {
+                var unused = vertx.executeBlocking(() -> await(waiting), false); // Connecting must need none of them.
+            }
+            durable.restart(0);
+            Lock held = await(waiting);
+            await(durable.member(0).close());
+            durable.restart(0);
+
+            assertThatThrownBy(() -> await(lock(vertx, 12_000))).hasMessageEndingWith("after 12000 ms");
+            held.release();
+            await(lock(vertx, 5_000)).release();
+            assertThat(await(count(vertx))).isEqualTo(1);
+            awaitHealth(manager, Status.UP, "");
+        }
+    }
+
+    @Test
+    void application_whoseAddressesLeadToAnotherCluster_takesNothingUntilTheOthersHaveLeft() throws Exception {
+        Vertx first = applications.start(new CarabinerClusterManager(
+                applications.instance(0), meshApart().with(remote(node))));
+        assertThat(await(count(first))).isEqualTo(1);
+        try (ThreeMembers other = ThreeMembers.start(1, 0, Map.of())) {
+            CarabinerClusterManager manager = applications.manager(1, remote(other));
+            Vertx second = applications.start(manager);
+            String expected =
+                    "(expected: " + ClusterMember.of(node.member(0).vertx()).clusterName();
+
+            awaitHealth(manager, Status.DOWN, expected);
+            assertThatThrownBy(() -> await(lock(second, 100))).hasMessageContaining(expected);
+            assertThatThrownBy(() -> await(count(second))).hasMessageContaining(expected);
+
+            await(first.close());
+            awaitHealth(manager, Status.UP, "");
+            await(lock(second, 30_000)).release();
+            await(second.close());
+        }
+    }
+
+    @Test
+    void join_withAnotherPrefixOrWithoutTheSetting_isRefused() {
+        applications.start(applications.manager(0, remote(node)));
+
+        assertThatThrownBy(() -> applications.start(applications.manager(
+                        1, Map.of("remote.members", node.member(0).http()))))
+                .hasMessageContainingAll("(expected: remote:" + prefix, "remote.prefix");
+        assertThatThrownBy(() -> applications.start(new CarabinerClusterManager(applications.instance(2), meshApart())))
+                .hasMessageContainingAll("cluster.raft: auto (expected: remote:" + prefix, "remote.members");
+    }
+
+    @Test
+    void join_besideAnApplicationOfTheLastRelease_isRefusedInEitherOrder(@TempDir Path folder) throws Exception {
+        try (PlainMembers members = new PlainMembers(2, Map.of())) {
+            int oldPort = members.settings().nextPort();
+            CarabinerOptions options = CarabinerOptions.defaults()
+                    .with(members.settings().common())
+                    .with(remote(node))
+                    .with(Map.of(
+                            "cluster.port",
+                            "0",
+                            "cluster.meshPort",
+                            Integer.toString(members.settings().nextPort())));
+            Vertx ours = applications.start(new CarabinerClusterManager(options));
+            try (ChildProcess old = startRelease(folder, members, oldPort)) {
+                old.awaitError(
+                        "cluster.raft: auto (expected: remote:" + prefix + ", as on the member", TestJvm.TIMEOUT);
+                assertThat(old.awaitExit(TestJvm.TIMEOUT)).isNotZero();
+            }
+            await(ours.close());
+
+            try (ChildProcess old = startRelease(folder, members, oldPort)) {
+                old.awaitStart(TestJvm.TIMEOUT);
+                assertThatThrownBy(() -> applications.start(new CarabinerClusterManager(options)))
+                        .hasMessageContaining("cluster.raft: remote:" + prefix + " (expected: auto");
+            }
+        }
+    }
+
+    private static ChildProcess startRelease(Path folder, PlainMembers members, int meshPort) {
+        Map<String, String> environment = Map.of(
+                "CARABINER_CLUSTER_NAME", members.settings().common().getOrDefault("cluster.name", ""),
+                "CARABINER_CLUSTER_JOIN", members.settings().common().getOrDefault("cluster.join", ""),
+                "CARABINER_CLUSTER_MESH_PORT", Integer.toString(meshPort),
+                "CARABINER_CLUSTER_PORT", "0",
+                "CARABINER_HTTP_PORT", "0");
+        return ChildProcess.startRelease(
+                Path.of("src/test/resources/releases/format-7.jar").toAbsolutePath(), folder, environment, "node");
+    }
+
+    @Test
+    void application_withTlsAndAToken_isServedWithinItsScopes(@TempDir Path folder) throws Exception {
+        TestAuthority authority = TestAuthority.named("locks");
+        String ca = authority.into(folder, "ca.pem").toString();
+        authority.leaf("node").into(folder, "node");
+        TestAuthority.Leaf own = authority.leaf("shop");
+        NewToken token = NewToken.of("shop", List.of("lock:write:" + prefix), Optional.empty());
+        Map<String, String> secure = Map.of(
+                "auth.mode", "tokens",
+                "auth.tokens",
+                        Files.writeString(folder.resolve("tokens.yaml"), "tokens:\n" + token.yaml())
+                                .toString(),
+                "http.tls.certificate", folder.resolve("node.pem").toString(),
+                "http.tls.key", folder.resolve("node.key").toString(),
+                "http.tls.clientCa", ca);
+        try (ThreeMembers guarded = ThreeMembers.start(1, 0, secure)) {
+            Map<String, String> settings = new HashMap<>(remote(guarded));
+            settings.putAll(Map.of("remote.cacert", ca, "remote.cert", own.key() + own.certificate()));
+            CarabinerClusterManager withoutToken = applications.manager(0, settings);
+            applications.start(withoutToken);
+            settings.put("remote.credential", token.token() + "\n");
+            Vertx vertx = applications.start(applications.manager(1, settings));
+
+            await(lock(vertx, 30_000)).release();
+            assertThatThrownBy(() -> await(count(vertx))).hasMessageContaining("counter:write");
+            awaitHealth(withoutToken, Status.DOWN, "credential");
+            await(vertx.close());
+        }
+    }
+
+    @Test
+    void whatNeedsAMember_orALongerName_failsWithTheReason() {
+        Vertx vertx = applications.start(applications.manager(0, remote(node)));
+
+        assertThatThrownBy(() -> await(vertx.sharedData().getAsyncMap("carabiner.registers")))
+                .hasMessageContaining("only a member has the ring");
+        assertThatThrownBy(() ->
+                        await(Carabiner.join(new VertxOptions(), meshApart().with(remote(node)))))
+                .hasMessageContaining("only a member has the ring");
+        assertThatThrownBy(() -> await(vertx.sharedData().getLock("x".repeat(500))))
+                .cause()
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("with remote.prefix");
+    }
+}

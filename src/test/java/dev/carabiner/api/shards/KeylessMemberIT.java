@@ -1,0 +1,63 @@
+package dev.carabiner.api.shards;
+
+import static dev.carabiner.cluster.TestCluster.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.carabiner.Carabiner;
+import dev.carabiner.Lease;
+import dev.carabiner.LockOptions;
+import dev.carabiner.client.CarabinerClient;
+import dev.carabiner.config.CarabinerOptions;
+import io.vertx.core.Future;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.json.JsonObject;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+final class KeylessMemberIT {
+    @Test
+    void clusterWithoutKeys_hasAnEmptyRing_andServesLocksAndEntities() {
+        Carabiner member = await(Carabiner.join(
+                new VertxOptions(),
+                CarabinerOptions.defaults()
+                        .with(Map.of(
+                                "cluster.name",
+                                "test-" + UUID.randomUUID(),
+                                "cluster.port",
+                                "0",
+                                "cluster.meshPort",
+                                "0",
+                                "http.port",
+                                "0",
+                                "ring.keys",
+                                "false",
+                                "locks.spread",
+                                "true"))));
+        Future<Void> parked =
+                member.keyed().entities("no host").send("key", 1, new DeliveryOptions().setSendTimeout(600_000));
+        try {
+            assertThat(member.ring().owner("key")).isEmpty();
+            CarabinerClient client = await(CarabinerClient.connect(member.vertx(), member.http()));
+            assertThat(await(client.call("ring.get", new JsonObject())).getJsonArray("members"))
+                    .isEmpty();
+            assertThat(await(client.call("members.list", new JsonObject()))
+                            .getJsonArray("members")
+                            .getJsonObject(0)
+                            .getMap())
+                    .containsEntry("keys", false)
+                    .containsEntry("weight", 1.0);
+            await(client.locks()
+                    .acquire("lock", LockOptions.defaults().waitingForEver())
+                    .compose(Lease::release)
+                    .eventually(client::close));
+            await(member.keyed()
+                    .entities("kind", (key, lease) -> Future.succeededFuture(message -> Future.succeededFuture()))
+                    .send("key", 1));
+        } finally {
+            await(member.close());
+        }
+        assertThat(parked.cause()).hasMessageContaining("this member has left");
+    }
+}
