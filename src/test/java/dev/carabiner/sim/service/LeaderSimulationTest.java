@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 
@@ -138,6 +139,24 @@ class LeaderSimulationTest {
             }
             assertThat(cluster.takeLeaderChanges()).as(cause).isOne();
         }
+    }
+
+    @TimedSeeds
+    void compilingLeader_whoseFollowersRecoverFirst_stillHasItsTenSeconds(long seed) {
+        TimedCluster cluster = started(seed);
+        TimedHost leader = cluster.leader();
+        AtomicBoolean burst = new AtomicBoolean(true);
+        workBeside(cluster, leader, ofSeconds(1), 60, 100);
+        starveWhile(cluster, leader, () -> true);
+        cluster.followers().forEach(host -> starveWhile(cluster, host, burst::get));
+        workBeside(cluster, leader, ofSeconds(15), 60, 100);
+
+        burst.set(false);
+        workBeside(cluster, leader, ofSeconds(8), 60, 100);
+        assertThat(cluster.takeLeaderChanges()).isZero();
+
+        workBeside(cluster, leader, ofSeconds(12), 60, 100);
+        assertThat(cluster.takeLeaderChanges()).isOne();
     }
 
     @TimedSeeds

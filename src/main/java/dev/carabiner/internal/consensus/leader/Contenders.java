@@ -57,8 +57,9 @@ public final class Contenders {
     private Duration penaltyEnd = Duration.ZERO;
     private boolean stopping;
     private boolean wasStarved;
-    /** When this member was last anything but a starved leader. */
-    private Duration starvationStart = Duration.ZERO;
+    private Duration lastTick = Duration.ZERO;
+    /** For how long this member has led starved, while healthy voters could have taken over. */
+    private Duration ledStarved = Duration.ZERO;
 
     private Optional<Duration> allGaveWayAt = Optional.empty();
     private Optional<Generation> led = Optional.empty();
@@ -86,9 +87,7 @@ public final class Contenders {
         if (!slowVoters.isStarved(self)) {
             allGaveWayAt = Optional.empty();
         }
-        if (!leader.equals(Optional.of(self)) || slowVoters.ownBottleneck() != Occasion.Bottleneck.PROCESSOR) {
-            starvationStart = age();
-        }
+        countStarvation(generation, leader);
         if (generation.isEmpty() || format < Vitals.FIRST_FORMAT) {
             own = Optional.empty();
             return;
@@ -118,6 +117,17 @@ public final class Contenders {
             nextProbe = age().plus(PROBE_INTERVAL);
             peers.connected().forEach(id -> sender.send(id, new Packet.Probe(age().toNanos())));
         }
+    }
+
+    /** A burst starves all voters. When it ends, the leader must not give way just because it recovers last. */
+    private void countStarvation(Optional<Generation> generation, Optional<String> leader) {
+        Duration now = age();
+        if (!leader.equals(Optional.of(self)) || slowVoters.ownBottleneck() != Occasion.Bottleneck.PROCESSOR) {
+            ledStarved = Duration.ZERO;
+        } else if (generation.filter(slowVoters::hasHealthyQuorum).isPresent()) {
+            ledStarved = ledStarved.plus(now.minus(lastTick));
+        }
+        lastTick = now;
     }
 
     /** Handles a packet about health or distance. Returns false for any other. */
@@ -231,7 +241,7 @@ public final class Contenders {
     Occasion.Starvation starvation(Generation present) {
         Duration uptime = age();
         return new Occasion.Starvation(
-                health.isBusyCompiling() ? Optional.of(uptime.minus(starvationStart)) : Optional.empty(),
+                health.isBusyCompiling() ? Optional.of(ledStarved) : Optional.empty(),
                 allGaveWayAt.map(uptime::minus),
                 present.members().anyMatch(this::gaveWayStarved),
                 uptime);

@@ -124,8 +124,13 @@ public final class SlowVoters {
     Fitness fitness(Generation present, long nowNanos) {
         return new Fitness(
                 ownBottleneck(),
-                present.members().filter(this::isHealthySuccessor).count() >= present.majority(),
+                hasHealthyQuorum(present),
                 steppedDownNanos.map(last -> Duration.ofNanos(nowNanos - last)));
+    }
+
+    /** Whether the healthy followers are a quorum without this member. */
+    boolean hasHealthyQuorum(Generation present) {
+        return present.members().filter(this::isHealthySuccessor).count() >= present.majority();
     }
 
     void onSteppedDown(long nowNanos) {
