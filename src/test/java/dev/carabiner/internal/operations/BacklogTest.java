@@ -314,6 +314,20 @@ final class BacklogTest {
     }
 
     @Test
+    void releases_justBeforeAFloodThatStallsTheOwner_getMoreTimeToo() {
+        cluster.delay(Duration.ofMillis(1_100));
+        List<Future<Released>> releases = IntStream.range(0, 9) // The last one finds the window full.
+                .mapToObj(i -> crowd.release(new ReleaseArgs(LAST, Duration.ZERO), Principal.ANYBODY))
+                .toList();
+        cluster.time.passMillis(300);
+        burst(900);
+
+        cluster.time.passMillis(9_000);
+
+        assertThat(releases).extracting(LockTestCluster::code).containsOnly(ErrorCode.LOST);
+    }
+
+    @Test
     void burst_overSeveralShards_givesEachItsShareOfTheWindow() {
         LockTestCluster sharded = new LockTestCluster();
         sharded.shards = 4;

@@ -16,6 +16,7 @@ import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 
 /**
  * Sends one command to the owner of its shard, and retries it until a reply arrives or the deadline
@@ -61,12 +62,13 @@ public final class Call {
      * What to send, and for how long to try.
      *
      * @param command builds the command anew for each attempt
+     * @param deadlineNanos is read again when it is reached, and may then have moved on
      * @param isWanted is checked before each attempt; the call fails once it is false
      */
     record Plan(
             CallTarget target,
             Function<AttemptId, LockCommand> command,
-            long deadlineNanos,
+            LongSupplier deadlineNanos,
             BooleanSupplier isWanted) {}
 
     /**
@@ -105,7 +107,13 @@ public final class Call {
 
     /** Fails the call at its deadline, unless the router lets it make an attempt before that. */
     void awaitAdmission() {
-        timer = Optional.of(route.ports.timers().after(Duration.ofNanos(plan.deadlineNanos() - now()), this::fail));
+        timer = Optional.of(route.ports.timers().after(Duration.ofNanos(nanosLeft(now())), () -> {
+            if (nanosLeft(now()) > 0) {
+                awaitAdmission();
+            } else {
+                fail();
+            }
+        }));
     }
 
     /** Makes the next attempt, or fails the call if it is over. */
@@ -227,12 +235,16 @@ public final class Call {
     /** Runs the step after the pause, or just after the deadline if that is sooner. */
     private void schedule(Duration pause, Runnable step) {
         timer.ifPresent(Timers.Timer::cancel);
-        Duration left = Duration.ofMillis(Math.max(0, plan.deadlineNanos() - now()) / 1_000_000 + 1);
+        Duration left = Duration.ofMillis(Math.max(0, nanosLeft(now())) / 1_000_000 + 1);
         timer = Optional.of(route.ports.timers().after(pause.compareTo(left) < 0 ? pause : left, step));
     }
 
     private boolean isOver(long nowNanos) {
-        return nowNanos - plan.deadlineNanos() >= 0 || !plan.isWanted().getAsBoolean();
+        return nanosLeft(nowNanos) <= 0 || !plan.isWanted().getAsBoolean();
+    }
+
+    private long nanosLeft(long nowNanos) {
+        return plan.deadlineNanos().getAsLong() - nowNanos;
     }
 
     private long now() {

@@ -366,7 +366,7 @@ public final class LockCoordinator {
             PendingAcquire entry, long deadlineNanos, Function<AttemptId, LockCommand> command) {
         entry.call.ifPresent(Call::abandon);
         Call call = entry.cause.resume(
-                () -> router.call(new Call.Plan(entry.target(), command, deadlineNanos, () -> true)));
+                () -> router.call(new Call.Plan(entry.target(), command, () -> deadlineNanos, () -> true)));
         entry.call = Optional.of(call);
         return call.future();
     }

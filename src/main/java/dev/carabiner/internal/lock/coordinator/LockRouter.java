@@ -77,18 +77,12 @@ public final class LockRouter {
     public Call call(
             CallTarget target, Duration limit, Function<AttemptId, LockCommand> command, BooleanSupplier isWanted) {
         long start = ports.ticker().nanoTime();
-        boolean acquiresFlood = backlogSize.getAsInt() >= FLOOD_THRESHOLD;
-        boolean isFlood = acquiresFlood || pendingLike(target) >= FLOOD_THRESHOLD;
-        if (target.priority() != CallPriority.RELEASE || !isFlood) {
-            return call(new Call.Plan(target, command, start + limit.toNanos(), isWanted));
+        if (target.priority() != CallPriority.RELEASE) {
+            return call(new Call.Plan(target, command, () -> start + limit.toNanos(), isWanted));
         }
-        // A flood of acquires can stall an owner for seconds.
-        Duration timeout = acquiresFlood ? limit.multipliedBy(2) : limit;
-        // While the owner replies to other calls, the release keeps its place in the queue. If it
-        // failed, the holder would only retry it at the end of the queue.
-        BooleanSupplier isWorthWaiting = () -> isWanted.getAsBoolean()
-                && (ports.ticker().nanoTime() - start < timeout.toNanos() || !isSilent(target.shard(), timeout));
-        return call(new Call.Plan(target, command, start + FLOOD_TIMEOUT.toNanos(), isWorthWaiting));
+        ReleaseTimeout timeout = new ReleaseTimeout(target.shard(), start, limit);
+        return call(new Call.Plan(
+                target, command, timeout::deadlineNanos, () -> isWanted.getAsBoolean() && timeout.isWorthWaiting()));
     }
 
     Call call(Call.Plan plan) {
@@ -232,6 +226,37 @@ public final class LockRouter {
             pendingRenewals += sign * target.requests();
         } else {
             pendingOthers += sign * target.requests();
+        }
+    }
+
+    /** How long a release may take. A flood counts even if it begins after the release, or ends before it. */
+    private final class ReleaseTimeout {
+        private final int shard;
+        private final long startNanos;
+        private final Duration limit;
+        private boolean metFloodOfAcquires;
+        private boolean metFloodOfCalls;
+
+        ReleaseTimeout(int shard, long startNanos, Duration limit) {
+            this.shard = shard;
+            this.startNanos = startNanos;
+            this.limit = limit;
+        }
+
+        long deadlineNanos() {
+            metFloodOfAcquires |= backlogSize.getAsInt() >= FLOOD_THRESHOLD;
+            metFloodOfCalls |= pendingOthers >= FLOOD_THRESHOLD;
+            return startNanos + (metFloodOfAcquires || metFloodOfCalls ? FLOOD_TIMEOUT : limit).toNanos();
+        }
+
+        /**
+         * While the owner replies to other calls, the release keeps its place in the queue. If it
+         * failed, the holder would only retry it at the end of the queue.
+         */
+        boolean isWorthWaiting() {
+            // A flood of acquires can stall an owner for seconds.
+            Duration silence = metFloodOfAcquires ? limit.multipliedBy(2) : limit;
+            return ports.ticker().nanoTime() - startNanos < silence.toNanos() || !isSilent(shard, silence);
         }
     }
 }

@@ -307,11 +307,9 @@ final class LockRouterTest {
     }
 
     private void call(CallTarget target, String name) {
+        long deadlineNanos = time.nanoTime() + 60_000_000_000L;
         var unused = router.call(new Call.Plan(
-                target,
-                from -> new LockCommand.Get(from, new LockName(name)),
-                time.nanoTime() + 60_000_000_000L,
-                () -> true));
+                target, from -> new LockCommand.Get(from, new LockName(name)), () -> deadlineNanos, () -> true));
         time.settle();
     }
 
