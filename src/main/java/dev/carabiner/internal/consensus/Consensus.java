@@ -682,6 +682,7 @@ public final class Consensus {
             restart.confirm();
             seat.ifPresent(ownSeat -> resumption.onSealed(ownSeat, seal));
             if (seal.voters().isEmpty()) {
+                joining.onGroupHeardOf();
                 transitions.abandonGroup("another group of this cluster is older");
             } else {
                 startGeneration(new Packet.Start(generation.after(seal), seal.preferredLeader(), registers));

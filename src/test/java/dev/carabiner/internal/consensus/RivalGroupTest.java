@@ -31,6 +31,10 @@ class RivalGroupTest {
     private final List<Packet.Call> asked = new ArrayList<>();
     private final RivalCheck check = new RivalCheck((to, packet) -> asked.add((Packet.Call) packet));
 
+    private static ConsensusTestCluster pair() {
+        return new ConsensusTestCluster(new VoterPlan(3, false), LogLimits.DEFAULT, "a", "b");
+    }
+
     private static void hear(Consensus member, String from, Generation generation, String leader) {
         Packet.Announcement news =
                 new Packet.Announcement(generation, true, leader, VotingStatus.ELIGIBLE, false, true, 2, Map.of());
@@ -39,7 +43,7 @@ class RivalGroupTest {
 
     @Test
     void leader_thatWakesFromAPause_doesNotDissolveTheGroupThatReplacedItsOwn() {
-        ConsensusTestCluster cluster = new ConsensusTestCluster(new VoterPlan(3, false), LogLimits.DEFAULT, "a", "b");
+        ConsensusTestCluster cluster = pair();
         String sleeper = cluster.leaderId();
         String other = sleeper.equals("a") ? "b" : "a";
         Generation old = cluster.leader().generation().orElseThrow();
@@ -67,6 +71,33 @@ class RivalGroupTest {
         assertThat(cluster.member("c").beginAnew("c")).isEmpty();
         cluster.pass(LONG);
         assertThat(cluster.read("d")).contains(number(6));
+    }
+
+    @Test
+    void member_thatLeavesItsGroupBesideARival_formsNoneDuringAShortCut() {
+        ConsensusTestCluster cluster = pair();
+        cluster.write("a", number(0));
+        String leaver = cluster.leaderId();
+        hear(cluster.member(leaver), "y", RIVAL, "x");
+        cluster.failApply(leaver);
+
+        cluster.cut = (from, to) -> true;
+        cluster.pass(Duration.ofSeconds(1));
+
+        assertThat(cluster.group(leaver)).isEmpty();
+    }
+
+    @Test
+    void members_ofADissolvedGroup_waitForTheRival_butNotForEver() {
+        ConsensusTestCluster cluster = pair();
+        var unused = cluster.leader().seal(List.of(), "");
+
+        cluster.pass(Duration.ofMillis(1_500));
+        assertThat(cluster.group("a")).isEmpty();
+        assertThat(cluster.group("b")).isEmpty();
+
+        cluster.pass(LONG);
+        assertThat(cluster.group("a")).isPresent().isEqualTo(cluster.group("b"));
     }
 
     @Test

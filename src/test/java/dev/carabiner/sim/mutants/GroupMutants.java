@@ -24,6 +24,16 @@ final class GroupMutants {
                     failing("GroupChangeTest#groups_thatMeet_goOnInTheOlderOne_aboveTheTokensOfBoth"),
                     edit("QuorumLossPolicy", "return outlasted &&", "return !outlasted &&")),
             Mutant.of(
+                    "a member forgets the group to which it yields",
+                    "If their connection closes, it would form an empty one.",
+                    failing("RivalGroupTest#member_thatLeavesItsGroupBesideARival_formsNoneDuringAShortCut"),
+                    edit("GenerationPolicy", "joining.onGroupHeardOf();", "")),
+            Mutant.of(
+                    "the members of a dissolved group form a new one at once",
+                    "They wait for the group that has won.",
+                    failing("RivalGroupTest#members_ofADissolvedGroup_waitForTheRival_butNotForEver"),
+                    edit("Consensus", "joining.onGroupHeardOf();", "")),
+            Mutant.of(
                     "a member goes on alone with the old tokens",
                     "The others may have issued more.",
                     failing("GroupChangeTest#member_thatGoesOnAlone_raisesTheTokens"),

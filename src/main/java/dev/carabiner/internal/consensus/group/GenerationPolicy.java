@@ -108,6 +108,7 @@ public record GenerationPolicy(
         if (!announcement.committed() || announcement.leader().isEmpty()) {
             return;
         }
+        joining.onGroupHeardOf();
         if (!announcement.leader().equals(from)) {
             peers.connect(announcement.leader());
         } else if (yieldsTo(announcement.generation(), nowNanos)) {

@@ -136,14 +136,22 @@ public final class Joining {
             }
             return false;
         }
-        lastVoter = Optional.empty();
-        announcedNanos = Optional.of(ticker.nanoTime());
+        onGroupHeardOf();
         if (!forming.isFree()) {
             forming.recallPromise();
             return false;
         }
         joinable = Optional.of(announced);
         return true;
+    }
+
+    /**
+     * Keeps this member from forming a group for a while, because there is one to join. That also
+     * holds if it leaves its own group first, and the connection closes before the next announcement.
+     */
+    public void onGroupHeardOf() {
+        lastVoter = Optional.empty();
+        announcedNanos = Optional.of(ticker.nanoTime());
     }
 
     private static boolean isStillForming(Packet.Announcement announcement) {
