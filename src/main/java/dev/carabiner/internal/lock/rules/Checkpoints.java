@@ -47,8 +47,7 @@ public final class Checkpoints {
     /** Writes the due checkpoint of a lease that has not expired, and schedules the next. */
     static void write(Batch batch, LeaseTimer timer) {
         long leftMillis = (timer.deadlineNanos - batch.now.nanos() + 999_999) / 1_000_000;
-        // An unconfirmed grant needs no checkpoint: it lapses within the confirmation timeout.
-        if (!batch.soft.writesCheckpoints || timer.unconfirmed) {
+        if (!batch.soft.writesCheckpoints) {
             batch.soft.reschedule(timer, timer.deadlineNanos);
             return;
         }

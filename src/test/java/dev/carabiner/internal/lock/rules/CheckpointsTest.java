@@ -107,6 +107,19 @@ final class CheckpointsTest {
     }
 
     @Test
+    void owner_thatStopsWithoutASuccessor_keepsAnUnconfirmedGrantShort() {
+        ShardBench bench = holding(10_000);
+        bench.say(Commands.waitFor(exclusive("b", 3_600_000)));
+        bench.say(Commands.release("a"));
+        bench.run(ofSeconds(1)).soft().checkpointAllBy(bench.now().nanos());
+        bench.step();
+        assertThat(leftMillis(crashed(bench))).isEqualTo(2_000);
+
+        bench.say(Commands.confirm("b", 2));
+        assertThat(leftMillis(crashed(bench))).isEqualTo(3_600_000);
+    }
+
+    @Test
     void beginAnew_dropsCheckpoints() {
         ShardBench anew = holding(40_000).run(ofSeconds(25)).beginAnew(ofSeconds(2));
 
