@@ -289,10 +289,39 @@ public final class OrderCheck implements LockCheck {
             boolean atAnExpelledOne = byKey.getOrDefault(entry.key(), List.of()).stream()
                     .anyMatch(other -> history.isExpelled(other.coordinator(), stand.atNanos()));
             return !atAnExpelledOne
+                    && !wasGivenUp(entry, stand)
                     && commands.getOrDefault(entry.key(), List.of()).stream()
                             .noneMatch(asked -> isEnding(asked) && asked.sentNanos <= stand.atNanos())
                     && history.stands(entry.key(), 0, stand.atNanos()).stream()
                             .noneMatch(earlier -> earlier.find(entry.key()).isPresent());
+        }
+
+        /**
+         * Whether the caller had stopped waiting, and a later reclaim left the wait out. In the inbox of
+         * a stalled owner, that reclaim replaces the earlier ones, even before the withdrawal is sent.
+         */
+        private boolean wasGivenUp(Entry entry, Stand stand) {
+            long endNanos = history.calls().stream()
+                    .filter(call -> call.kind == Call.Kind.ACQUIRE
+                            && call.key.equals(entry.key())
+                            && call.sentNanos < stand.formedNanos())
+                    .mapToLong(QueueEntries::endOfWaitNanos)
+                    .max()
+                    .orElse(Long.MAX_VALUE);
+            return reclaims.stream()
+                    .filter(asked -> asked.shard == stand.shard()
+                            && asked.command.origin().coordinator().equals(entry.coordinator())
+                            && asked.sentNanos > endNanos
+                            && asked.reached(entry.owner(), stand.formedNanos()))
+                    .anyMatch(asked -> ((LockCommand.Reclaim) asked.command)
+                            .waits().stream()
+                                    .noneMatch(wait -> wait.request().key().equals(entry.key())));
+        }
+
+        /** A call that does not record how long it waits counts as waiting until it is abandoned. */
+        private static long endOfWaitNanos(Call call) {
+            long startNanos = Math.max(call.sentNanos, call.arrivedNanos);
+            return call.abandonedNanos.orElse(call.millis == 0 ? Long.MAX_VALUE : startNanos + call.millis * 1_000_000);
         }
 
         /**

@@ -21,6 +21,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that the checks of waits excuse an event only by its own cause. */
 class WaitChecksTest {
@@ -111,6 +113,20 @@ class WaitChecksTest {
         script.commit(PASSING);
 
         assertThat(new OrderCheck().violation(history)).get().asString().contains("past");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"500, true, false", "500, false, true", "5000, true, true"})
+    void passedWait_isExcusedOnlyIfItIsOverAndNoLongerReclaimed(long waitMillis, boolean leftOut, boolean found) {
+        history.call("client", Call.Kind.ACQUIRE, PASSED.key(), COORDINATOR).millis = waitMillis;
+        queue(PASSED, Optional.empty(), MIDDLE);
+        script.pass(Duration.ofSeconds(1));
+        if (leftOut) {
+            AttemptId unused = script.send(by -> new LockCommand.Reclaim(by, MessagePart.WHOLE, List.of()));
+        }
+        script.commit(PASSING);
+
+        assertThat(new OrderCheck().violation(history).isPresent()).isEqualTo(found);
     }
 
     @Test
