@@ -286,11 +286,15 @@ final class BacklogTest {
         assertThat(LockTestCluster.code(last)).isEqualTo(ErrorCode.UNAVAILABLE);
     }
 
-    @Test
-    void releases_inAFlood_keepTheirPlacesWhileTheOwnerWorks() {
-        List<Future<Released>> releases = IntStream.range(0, 3_000)
+    private List<Future<Released>> releases(int count) {
+        return IntStream.range(0, count)
                 .mapToObj(i -> crowd.release(new ReleaseArgs(LAST, Duration.ZERO), Principal.ANYBODY))
                 .toList();
+    }
+
+    @Test
+    void releases_inAFlood_keepTheirPlacesWhileTheOwnerWorks() {
+        List<Future<Released>> releases = releases(3_000);
 
         cluster.time.passMillis(3_000);
         assertThat(releases.subList(0, 1_000)).extracting(LockTestCluster::code).containsOnly(ErrorCode.LOST);
@@ -304,9 +308,7 @@ final class BacklogTest {
     void releases_besideAFloodOfAcquires_keepTheirPlacesWhileTheOwnerWorks() {
         cluster.delay(Duration.ofMillis(80));
         burst(900);
-        List<Future<Released>> releases = IntStream.range(0, 300)
-                .mapToObj(i -> crowd.release(new ReleaseArgs(LAST, Duration.ZERO), Principal.ANYBODY))
-                .toList();
+        List<Future<Released>> releases = releases(300);
 
         cluster.time.passMillis(9_000);
 
@@ -316,9 +318,7 @@ final class BacklogTest {
     @Test
     void releases_justBeforeAFloodThatStallsTheOwner_getMoreTimeToo() {
         cluster.delay(Duration.ofMillis(1_100));
-        List<Future<Released>> releases = IntStream.range(0, 9) // The last one finds the window full.
-                .mapToObj(i -> crowd.release(new ReleaseArgs(LAST, Duration.ZERO), Principal.ANYBODY))
-                .toList();
+        List<Future<Released>> releases = releases(9); // The last one finds the window full.
         cluster.time.passMillis(300);
         burst(900);
 
