@@ -22,7 +22,7 @@ class GroupSimulationTest {
     /** So many seeds reach every rare event. */
     private static final int COVERING_SEEDS = 300;
 
-    private static final SeedRange SEEDS = SeedRange.of(30, COVERING_SEEDS);
+    private static final SeedRange SEEDS = SeedRange.of(10, COVERING_SEEDS);
 
     @Test
     void restart_ofThreeOfFiveBehindAPartition_formsNoSecondGroup() {

@@ -147,7 +147,7 @@ final class OrderlyRestartTest {
     }
 
     @Test
-    @Tag("heavy")
+    @Tag("slow")
     void survivor_thatDiesAtAnyMomentOfANewBeginning_isAwaited() {
         for (int millis = 0; millis <= 600; millis += 40) {
             OrderlyRestartTest story = new OrderlyRestartTest();

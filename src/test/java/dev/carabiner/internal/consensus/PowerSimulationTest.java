@@ -21,7 +21,7 @@ class PowerSimulationTest {
     /** So many seeds reach every rare event. */
     private static final int COVERING_SEEDS = 400;
 
-    private static final SeedRange SEEDS = SeedRange.of(40, COVERING_SEEDS);
+    private static final SeedRange SEEDS = SeedRange.of(10, COVERING_SEEDS);
 
     @Test
     void lossesOfPower_loseNoAnswer_andNeedNoOperator() {

@@ -97,7 +97,7 @@ class StateTransferTest {
     /** The seal replaces {@code c} by {@code d}. Its steps are the packets up to the first commits after it. */
     @ParameterizedTest
     @ValueSource(strings = {"a", "b", "c", "d"})
-    @Tag("heavy")
+    @Tag("slow")
     void member_thatDiesAtAnyStepOfASeal_losesNothing(String victim) {
         for (int step = 1; step <= 60; step++) {
             ConsensusTestCluster cluster = new ConsensusTestCluster(new VoterPlan(3, true), LIMITS, "a", "b", "c", "d");

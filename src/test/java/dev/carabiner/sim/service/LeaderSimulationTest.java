@@ -17,7 +17,7 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 
 /** Checks which voter leads, and that the lead does not go round. */
-@Tag("seeded")
+@Tag("slow")
 class LeaderSimulationTest {
     private static final Duration PACE = ofMillis(500);
 

@@ -4,6 +4,7 @@ import dev.carabiner.sim.SeedRange;
 import dev.carabiner.sim.service.LoadCluster.Machines;
 import dev.carabiner.sim.service.LoadSimulation.Load;
 import dev.carabiner.sim.service.LoadSimulation.Scenario;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -15,6 +16,7 @@ class LoadSimulationTest {
     private static final SeedRange SEEDS = SeedRange.of(Load.values().length, Load.values().length);
 
     @Test
+    @Tag("slow")
     void anyCrowd_staysInBoundsAndCostsNoLease() {
         SEEDS.assertClean(seed -> check(seed, Scenario.of(seed)));
     }

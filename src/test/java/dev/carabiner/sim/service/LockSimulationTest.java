@@ -29,7 +29,7 @@ class LockSimulationTest {
     /** The number of seeds of {@code -Pslow}. They reach every {@link Situation}. */
     private static final int COVERING_SEEDS = 400;
 
-    private static final SeedRange SEEDS = SeedRange.of(40, COVERING_SEEDS);
+    private static final SeedRange SEEDS = SeedRange.of(20, COVERING_SEEDS);
 
     @Test
     void noFaults_allPromisesHold() {

@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 
 /** Checks that a listed member gets a seat for its priority. Even seeds have data directories. */
-@Tag("seeded")
+@Tag("slow")
 class PrioritySimulationTest {
     private static final String PREFERRED = "n3";
     private static final Duration LEAD_TIMEOUT = ofSeconds(45);

@@ -1,6 +1,7 @@
 package dev.carabiner.sim.service;
 
 import dev.carabiner.sim.SeedRange;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -10,9 +11,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @ExtendWith(Hushed.class)
 class SlowDiskSimulationTest {
-    private static final SeedRange SEEDS = SeedRange.of(2 * SlowDiskSimulation.CASES, 2 * SlowDiskSimulation.CASES);
+    private static final SeedRange SEEDS = SeedRange.of(4, 2 * SlowDiskSimulation.CASES);
 
     @Test
+    @Tag("seeded")
     void slowDisks_areNamedAndAvoided() {
         SEEDS.assertClean(SlowDiskSimulationTest::check);
     }
