@@ -4,6 +4,7 @@ import dev.carabiner.internal.lock.rules.HeldLease;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockLimits;
 import dev.carabiner.internal.values.LeaseKey;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +29,6 @@ public final class ExpiryCheck implements LockCheck {
 
     @Override
     public Optional<String> violation(LockHistory history) {
-        GrantAnswers answers = history.answers();
-        Map<Grant, Term> terms = terms(answers);
         Map<LeaseKey, List<Asked>> commands = history.commandsByKey();
         for (List<Stand> stands : history.stands()) {
             Map<Grant, Long> grantedNanos = new HashMap<>();
@@ -41,12 +40,13 @@ public final class ExpiryCheck implements LockCheck {
                     continue;
                 }
                 for (HeldLease lease : stand.endedSince(before)) {
+                    GrantAnswers answers = history.answers().before(restoredNanos(stands, lease, stand), lease);
                     if (!history.breaks().hasEnded(lease, stand)
                             && !isUndone(answers, commands.getOrDefault(lease.key(), List.of()), lease, stand)) {
                         long unconfirmed =
                                 Math.min(lease.ttlMillis(), LockLimits.CONFIRMATION_TIMEOUT.toMillis()) * 1_000_000;
-                        Term term = terms.getOrDefault(
-                                grant(lease), new Term(grantedNanos.getOrDefault(grant(lease), 0L), unconfirmed));
+                        Term term = lastTerm(answers)
+                                .orElse(new Term(grantedNanos.getOrDefault(grant(lease), 0L), unconfirmed));
                         long earliest = term.end() - (long) (term.nanos() * history.drift()) - ROUNDING_NANOS;
                         if (stand.formedNanos() < earliest) {
                             return Optional.of(lease.key() + " token " + lease.token() + " is gone in " + stand
@@ -66,17 +66,19 @@ public final class ExpiryCheck implements LockCheck {
         return new Grant(lease.key(), lease.token().value());
     }
 
-    private static Map<Grant, Term> terms(GrantAnswers answers) {
-        Map<Grant, Term> terms = new HashMap<>();
-        for (GrantAnswers.Told told : answers.all()) {
-            later(terms, new Grant(told.key(), told.token()), told.asked(), told.ttlMillis());
-        }
-        return terms;
+    /** When lost commits brought the grant back, if ever. Later answers say nothing about this end. */
+    private static long restoredNanos(List<Stand> stands, HeldLease lease, Stand end) {
+        return stands.stream()
+                .filter(later -> later.life() > end.life() && later.same(lease).isPresent())
+                .mapToLong(Stand::atNanos)
+                .findFirst()
+                .orElse(Long.MAX_VALUE);
     }
 
-    private static void later(Map<Grant, Term> terms, Grant grant, Asked asked, long ttlMillis) {
-        Term term = new Term(asked.sentNanos, ttlMillis * 1_000_000);
-        terms.merge(grant, term, (one, two) -> one.end() >= two.end() ? one : two);
+    private static Optional<Term> lastTerm(GrantAnswers answers) {
+        return answers.all().stream()
+                .map(told -> new Term(told.asked().sentNanos, told.ttlMillis() * 1_000_000))
+                .max(Comparator.comparingLong(Term::end));
     }
 
     /** Whether the step that ended this lease may have applied a request that may end it. */

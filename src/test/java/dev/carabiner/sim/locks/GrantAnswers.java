@@ -65,6 +65,13 @@ final class GrantAnswers {
         return all;
     }
 
+    /** Only the answers about this grant that were sent before that time. */
+    GrantAnswers before(long nanos, HeldLease lease) {
+        GrantAnswers earlier = new GrantAnswers(drift);
+        of(lease).stream().filter(told -> told.said().atNanos() < nanos).forEach(earlier::add);
+        return earlier;
+    }
+
     List<Told> of(HeldLease lease) {
         return byGrant.getOrDefault(new Grant(lease.key(), lease.token().value()), List.of());
     }

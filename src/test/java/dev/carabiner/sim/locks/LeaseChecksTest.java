@@ -57,6 +57,27 @@ class LeaseChecksTest {
     }
 
     @Test
+    void restoredLease_thatIsRenewed_didNotEndEarlyBefore() {
+        grant(A);
+        script.pass(ofSeconds(10));
+        script.commit();
+        script.restore(A);
+        renew(A);
+
+        assertThat(new ExpiryCheck().violation(history)).isEmpty();
+    }
+
+    @Test
+    void earlyEnd_isNotExcusedByALaterRestore() {
+        grant(A);
+        script.pass(ofSeconds(5));
+        script.commit();
+        script.restore(A);
+
+        assertThat(new ExpiryCheck().violation(history)).get().asString().contains("is gone");
+    }
+
+    @Test
     void restoredLease_mayBeBrokenAgain() {
         grant(A);
         breakLease(A);
