@@ -3,8 +3,10 @@ package dev.carabiner.sim.locks;
 import dev.carabiner.internal.lock.rules.HeldLease;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.values.LeaseKey;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 
@@ -23,6 +25,9 @@ public final class GhostCheck implements LockCheck {
 
     /** A member that ends so soon after a call, or after its late grant, may have had no time to undo it. */
     private static final long UNDO_NANOS = 10_000_000_000L;
+
+    /** More than the time between two attempts of a command. */
+    private static final long RETRY_NANOS = 2_000_000_000L;
 
     private final boolean promptly;
 
@@ -56,8 +61,29 @@ public final class GhostCheck implements LockCheck {
     private static boolean hadTimeToUndo(LockHistory history, LeaseKey key, Stand grant) {
         return history.calls().stream()
                 .filter(call -> call.kind == Call.Kind.ACQUIRE && call.key.equals(key))
-                .noneMatch(call ->
-                        history.isGone(call.member, Math.max(endedWithoutGrant(call), grant.atNanos()) + UNDO_NANOS));
+                .noneMatch(call -> {
+                    long dueNanos = Math.max(endedWithoutGrant(call), grant.atNanos());
+                    return history.isGone(call.member, dueNanos + UNDO_NANOS)
+                            || endedWhileRetrying(history, call.member, grant.shard(), dueNanos + BOUND_NANOS);
+                });
+    }
+
+    /**
+     * Whether a member kept retrying one withdrawal from that time until it ended. With a small
+     * window, the other withdrawals of that shard never got their turn (seed 16961).
+     */
+    private static boolean endedWhileRetrying(LockHistory history, String member, int shard, long sinceNanos) {
+        Map<Long, LongSummaryStatistics> sent = new HashMap<>();
+        for (Asked asked : history.asked().values()) {
+            if (asked.shard == shard
+                    && asked.command instanceof LockCommand.Withdraw withdraw
+                    && withdraw.origin().coordinator().equals(member)) {
+                sent.computeIfAbsent(withdraw.invocation(), first -> new LongSummaryStatistics())
+                        .accept(asked.sentNanos);
+            }
+        }
+        return sent.values().stream()
+                .anyMatch(nanos -> nanos.getMin() < sinceNanos && history.isGone(member, nanos.getMax() + RETRY_NANOS));
     }
 
     /**

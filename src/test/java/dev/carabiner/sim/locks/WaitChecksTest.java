@@ -139,15 +139,21 @@ class WaitChecksTest {
         assertThat(new PlaceCheck().violation(history)).get().asString().contains("ahead of");
     }
 
-    @Test
-    void orphanedLease_isNotExcusedByAMuchLaterEndOfItsMember() {
+    @ParameterizedTest
+    @CsvSource({"0, true", "5, true", "11, false"})
+    void orphanedLease_isExcusedByALateEndOfItsMember_onlyBehindAStuckWithdrawal(int attempts, boolean found) {
         history.call("client", Call.Kind.ACQUIRE, PASSING.key(), COORDINATOR).abandonedNanos =
                 Optional.of(history.now());
         script.commit(PASSING);
-        script.pass(Duration.ofSeconds(11));
+        for (int second = 0; second < 11; second++) {
+            if (second < attempts) {
+                AttemptId unused = script.send(by -> new LockCommand.Withdraw(by, INVOCATION.number(), OLDER.key()));
+            }
+            script.pass(Duration.ofSeconds(1));
+        }
         history.gone(COORDINATOR);
 
-        assertThat(new GhostCheck(true).violation(history)).get().asString().contains("stands in");
+        assertThat(new GhostCheck(true).violation(history).isPresent()).isEqualTo(found);
     }
 
     @Test
