@@ -146,6 +146,48 @@ final class OrderlyRestartTest {
         assertThat(beginAnew(hosts).consensus().hasSeat()).isTrue();
     }
 
+    /** Lets the second member end between the seal that parks and the first commit after it. */
+    private PowerHosts parkedWithoutACommit() {
+        PowerHosts hosts = startAll(hosts(3, THREE));
+        stop(hosts.all().get(0));
+        Incarnation second = hosts.running().get(0);
+        hosts.all().get(2).disk.steady(Duration.ofMillis(20));
+        second.leave();
+        scheduler.runUntil(
+                "parking",
+                Duration.ofSeconds(3),
+                () -> second.consensus().generation().filter(THREE::parks).isPresent());
+        hosts.kill(hosts.all().get(2));
+        scheduler.runUntil(
+                "a stop", Duration.ofSeconds(6), () -> hosts.running().isEmpty());
+        return hosts;
+    }
+
+    @Test
+    void lastDirectory_lostBeforeTheParkingHasCommitted_leavesACopyToo() {
+        PowerHosts hosts = parkedWithoutACommit();
+        hosts.history().keepTheState();
+        hosts.all().subList(0, 2).forEach(hosts::start);
+        scheduler.runFor(Duration.ofSeconds(20));
+        Host last = hosts.all().get(2);
+        wipe(last);
+        last.durable = false; // Or it might fetch a copy of its own in time.
+
+        assertThat(beginAnew(hosts).consensus().hasSeat()).isTrue();
+    }
+
+    @Test
+    void lastVoter_thatHasNotStoredTheParking_getsItFromTheCopy() {
+        PowerHosts hosts = parkedWithoutACommit();
+        assertThat(hosts.all().get(1).journal().hasCopy()).isTrue();
+        assertThat(hosts.all().get(2).journal().generation().filter(THREE::parks))
+                .isEmpty();
+
+        hosts.all().subList(1, 3).forEach(hosts::start);
+
+        serves(hosts);
+    }
+
     @Test
     @Tag("slow")
     void survivor_thatDiesAtAnyMomentOfANewBeginning_isAwaited() {

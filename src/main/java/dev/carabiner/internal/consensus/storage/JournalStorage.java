@@ -211,17 +211,19 @@ public final class JournalStorage extends Storage {
 
     @Override
     public boolean save(GenerationTracker generations) {
-        // Until the next generation has committed, its voters may not have stored the registers.
+        Optional<Packet.Start> parked =
+                generations.start().filter(start -> isUpgraded() && parks.test(start.generation()));
+        // Until the next generation has committed, its voters may not have stored the registers. So
+        // only a copy may replace a stored state earlier: they can fetch the registers from that.
+
         Optional<Generation> next = generations
                 .present()
                 .filter(present -> !generations.isVoter()
-                        && ((seat.isEmpty() && copy.isEmpty())
-                                || generations.hasCommitted()
-                                || (seat.isEmpty() && parks.test(present))));
+                        && ((seat.isEmpty() && copy.isEmpty()) || generations.hasCommitted() || parked.isPresent()));
         if (next.isPresent() && !next.equals(follows)) {
             forgetGeneration();
             follows = next;
-            copy = generations.start().filter(start -> isUpgraded() && parks.test(start.generation()));
+            copy = parked;
         }
         LeftGroups leftNow = generations.leftGroups();
         if (changed || !leftNow.equals(left) || journal.appendedBytes() > appendedBytesLimit) {
