@@ -31,9 +31,15 @@ public final class GhostCheck implements LockCheck {
 
     private final boolean promptly;
 
-    /** @param promptly whether members and messages do their work */
-    public GhostCheck(boolean promptly) {
+    private final boolean oneAtATime;
+
+    /**
+     * @param promptly whether members and messages do their work
+     * @param oneAtATime whether the window is so small that one command can fill a shard's share
+     */
+    public GhostCheck(boolean promptly, boolean oneAtATime) {
         this.promptly = promptly;
+        this.oneAtATime = oneAtATime;
     }
 
     @Override
@@ -58,13 +64,14 @@ public final class GhostCheck implements LockCheck {
         return Optional.empty();
     }
 
-    private static boolean hadTimeToUndo(LockHistory history, LeaseKey key, Stand grant) {
+    private boolean hadTimeToUndo(LockHistory history, LeaseKey key, Stand grant) {
         return history.calls().stream()
                 .filter(call -> call.kind == Call.Kind.ACQUIRE && call.key.equals(key))
                 .noneMatch(call -> {
                     long dueNanos = Math.max(endedWithoutGrant(call), grant.atNanos());
                     return history.isGone(call.member, dueNanos + UNDO_NANOS)
-                            || endedWhileRetrying(history, call.member, grant.shard(), dueNanos + BOUND_NANOS);
+                            || (oneAtATime
+                                    && endedWhileRetrying(history, call.member, grant.shard(), dueNanos + BOUND_NANOS));
                 });
     }
 

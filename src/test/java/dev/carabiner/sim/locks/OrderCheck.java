@@ -4,6 +4,7 @@ import dev.carabiner.internal.lock.rules.HeldLease;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockLimits;
 import dev.carabiner.internal.lock.rules.LockReply;
+import dev.carabiner.internal.lock.rules.MessagePart;
 import dev.carabiner.internal.lock.rules.Push;
 import dev.carabiner.internal.lock.rules.Ticket;
 import dev.carabiner.internal.values.LeaseKey;
@@ -313,9 +314,10 @@ public final class OrderCheck implements LockCheck {
                             && asked.command.origin().coordinator().equals(entry.coordinator())
                             && asked.sentNanos > endNanos
                             && asked.reached(entry.owner(), stand.formedNanos()))
-                    .anyMatch(asked -> ((LockCommand.Reclaim) asked.command)
-                            .waits().stream()
-                                    .noneMatch(wait -> wait.request().key().equals(entry.key())));
+                    .map(asked -> (LockCommand.Reclaim) asked.command)
+                    .filter(reclaim -> reclaim.part().equals(MessagePart.WHOLE))
+                    .anyMatch(reclaim -> reclaim.waits().stream()
+                            .noneMatch(wait -> wait.request().key().equals(entry.key())));
         }
 
         /** A call that does not record how long it waits counts as waiting until it is abandoned. */

@@ -116,13 +116,14 @@ class WaitChecksTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"500, true, false", "500, false, true", "5000, true, true"})
-    void passedWait_isExcusedOnlyIfItIsOverAndNoLongerReclaimed(long waitMillis, boolean leftOut, boolean found) {
+    @CsvSource({"500, 1, false", "500, 0, true", "500, 2, true", "5000, 1, true"})
+    void passedWait_isExcusedOnlyIfItIsOverAndNoLongerReclaimed(long waitMillis, int reclaimParts, boolean found) {
         history.call("client", Call.Kind.ACQUIRE, PASSED.key(), COORDINATOR).millis = waitMillis;
         queue(PASSED, Optional.empty(), MIDDLE);
         script.pass(Duration.ofSeconds(1));
-        if (leftOut) {
-            AttemptId unused = script.send(by -> new LockCommand.Reclaim(by, MessagePart.WHOLE, List.of()));
+        if (reclaimParts > 0) {
+            AttemptId unused =
+                    script.send(by -> new LockCommand.Reclaim(by, new MessagePart(0, reclaimParts), List.of()));
         }
         script.commit(PASSING);
 
@@ -153,7 +154,11 @@ class WaitChecksTest {
         }
         history.gone(COORDINATOR);
 
-        assertThat(new GhostCheck(true).violation(history).isPresent()).isEqualTo(found);
+        assertThat(new GhostCheck(true, true).violation(history).isPresent()).isEqualTo(found);
+        assertThat(new GhostCheck(true, false).violation(history))
+                .get()
+                .asString()
+                .contains("stands in");
     }
 
     @Test

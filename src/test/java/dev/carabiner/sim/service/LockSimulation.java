@@ -319,7 +319,7 @@ final class LockSimulation {
         checks.add(new MinimumHoldCheck(membersWork ? 0 : calmNanos + HEALING.toNanos(), profile.coldStartGrace()));
         boolean promptly =
                 membersWork && profile.hasNone(Fault.BUS, Fault.ONE_WAY, Fault.CRASH, Fault.RESTART, Fault.LOSS);
-        checks.add(new GhostCheck(promptly));
+        checks.add(new GhostCheck(promptly, cluster.limits().window() == 1));
         checks.add(new WorkCheck(profile.coldStartGrace(), profile.promisesExclusion()));
         checks.add(new EarlyEndCheck(profile.shutdownsOnly()));
         checks.add(new LateEndCheck());

@@ -88,6 +88,10 @@ final class SimulationCluster {
                 profile.hasDirectories() ? Optional.of(new SimDirectories(members, history)) : Optional.empty();
     }
 
+    LockLimits limits() {
+        return limits;
+    }
+
     /** Reports a large table during the faults, so that the shards are spread and gathered. */
     private long swellingBytes() {
         long seconds = scheduler().elapsed().toSeconds();
