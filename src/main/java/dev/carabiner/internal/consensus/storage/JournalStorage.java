@@ -211,11 +211,10 @@ public final class JournalStorage extends Storage {
 
     @Override
     public boolean save(GenerationTracker generations) {
-        Optional<Packet.Start> parked =
-                generations.start().filter(start -> isUpgraded() && parks.test(start.generation()));
         // Until the next generation has committed, its voters may not have stored the registers. So
         // only a copy may replace a stored state earlier: they can fetch the registers from that.
-
+        Optional<Packet.Start> parked =
+                generations.start().filter(start -> isUpgraded() && parks.test(start.generation()));
         Optional<Generation> next = generations
                 .present()
                 .filter(present -> !generations.isVoter()
