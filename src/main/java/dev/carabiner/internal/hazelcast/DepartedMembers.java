@@ -4,12 +4,12 @@ import com.hazelcast.cluster.Cluster;
 import dev.carabiner.internal.mesh.Mesh;
 import dev.carabiner.internal.vertx.CallerPromise;
 import dev.carabiner.internal.vertx.ContextTimers;
+import dev.carabiner.internal.vertx.Polls;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
@@ -26,8 +26,6 @@ final class DepartedMembers {
     private static final Duration REFRESH_INTERVAL = Duration.ofMillis(200);
     /** Hazelcast removes a member about a second after its port has begun to refuse connections. */
     private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(5);
-
-    private static final long POLL_INTERVAL_MILLIS = 20;
 
     private final Mesh mesh;
     private final Cluster cluster;
@@ -51,18 +49,20 @@ final class DepartedMembers {
 
     /** Waits, for some seconds at most, until no connected member lists an earlier one at the address of this mesh. */
     static Future<Void> awaitRemoval(Vertx vertx, Mesh mesh) {
-        return CallerPromise.call(vertx, mesh.context(), () -> awaitRemoval(vertx, mesh, System.nanoTime()));
+        long sinceNanos = System.nanoTime();
+        return CallerPromise.call(
+                vertx,
+                mesh.context(),
+                () -> Polls.until(
+                        vertx,
+                        () -> !mayBeListed(mesh) || System.nanoTime() - sinceNanos >= REMOVAL_TIMEOUT.toNanos()));
     }
 
-    private static Future<Void> awaitRemoval(Vertx vertx, Mesh mesh, long sinceNanos) {
-        boolean mayBeListed = mesh.connected().stream().anyMatch(id -> mesh.helloOf(id)
+    private static boolean mayBeListed(Mesh mesh) {
+        return mesh.connected().stream().anyMatch(id -> mesh.helloOf(id)
                 .map(hello -> List.of(hello.notices().getOrDefault(NOTICE, "").split(",", -1)))
                 .map(addresses -> addresses.contains(mesh.address().toString()))
                 .orElse(true));
-        return mayBeListed && System.nanoTime() - sinceNanos < REMOVAL_TIMEOUT.toNanos()
-                ? vertx.timer(POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS)
-                        .compose(later -> awaitRemoval(vertx, mesh, sinceNanos))
-                : Future.succeededFuture();
     }
 
     private void tick() {

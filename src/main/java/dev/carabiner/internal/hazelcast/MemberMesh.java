@@ -9,6 +9,7 @@ import dev.carabiner.internal.mesh.Mesh;
 import dev.carabiner.internal.mesh.MeshSettings;
 import dev.carabiner.internal.mesh.MeshSettings.Seed;
 import dev.carabiner.internal.vertx.CallerPromise;
+import dev.carabiner.internal.vertx.Polls;
 import dev.carabiner.internal.vertx.SystemTicker;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
@@ -37,8 +39,6 @@ final class MemberMesh {
     private static final long CLOSE_TIMEOUT_SECONDS = 3;
     /** How long to redial an unknown peer, because a leaving member briefly looks like one. */
     private static final Duration UNKNOWN_PEER_TIMEOUT = Duration.ofSeconds(6);
-
-    private static final long POLL_INTERVAL_MILLIS = 20;
 
     private final CarabinerOptions options;
     private final SharedSettings settings;
@@ -136,19 +136,17 @@ final class MemberMesh {
     }
 
     private static Future<Void> found(Vertx vertx, Mesh mesh, long sinceNanos) {
-        Optional<String> unknownPeer = mesh.unknownPeer();
-        if (!mesh.discoveredMembers().isEmpty() || (unknownPeer.isEmpty() && mesh.hasSearched())) {
-            return Future.succeededFuture();
-        }
-        if (System.nanoTime() - sinceNanos > UNKNOWN_PEER_TIMEOUT.toNanos()) {
-            return unknownPeer
-                    .map(text -> Future.<Void>failedFuture(new IllegalStateException("cluster.join: " + text
-                            + " (expected: the cluster.meshPort of a member with the same cluster.name and"
-                            + " cluster.tls, and a certificate from the same CA)")))
-                    .orElseGet(Future::succeededFuture);
-        }
-        return vertx.timer(POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS)
-                .compose(later -> found(vertx, mesh, sinceNanos));
+        BooleanSupplier found =
+                () -> !mesh.discoveredMembers().isEmpty() || (mesh.unknownPeer().isEmpty() && mesh.hasSearched());
+        return Polls.until(
+                        vertx,
+                        () -> found.getAsBoolean() || System.nanoTime() - sinceNanos > UNKNOWN_PEER_TIMEOUT.toNanos())
+                .compose(over -> mesh.unknownPeer()
+                        .filter(text -> !found.getAsBoolean())
+                        .map(text -> Future.<Void>failedFuture(new IllegalStateException("cluster.join: " + text
+                                + " (expected: the cluster.meshPort of a member with the same cluster.name and"
+                                + " cluster.tls, and a certificate from the same CA)")))
+                        .orElseGet(Future::succeededFuture));
     }
 
     /** Fails if a member of a release without data directories is there. */
@@ -158,17 +156,13 @@ final class MemberMesh {
     }
 
     private static Future<Void> refuseOutdated(Vertx vertx, Mesh mesh) {
-        Optional<String> outdated = mesh.outdatedMember();
-        if (outdated.isPresent()) {
-            return Future.failedFuture(
-                    new IllegalStateException(
-                            "data.dir: set, but member " + outdated.get()
-                                    + " runs an older release (expected: this release on all members first; then give each one its directory)"));
-        }
-        return mesh.hasSearched()
-                ? Future.succeededFuture()
-                : vertx.timer(POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS)
-                        .compose(later -> refuseOutdated(vertx, mesh));
+        return Polls.until(vertx, () -> mesh.outdatedMember().isPresent() || mesh.hasSearched())
+                .compose(over -> mesh.outdatedMember()
+                        .map(member -> Future.<Void>failedFuture(
+                                new IllegalStateException("data.dir: set, but member " + member
+                                        + " runs an older release (expected: this release on all members first;"
+                                        + " then give each one its directory)")))
+                        .orElseGet(Future::succeededFuture));
     }
 
     /** Returns the stable name of this member. */

@@ -2,6 +2,7 @@ package dev.carabiner.internal.hazelcast;
 
 import com.hazelcast.config.TcpIpConfig;
 import dev.carabiner.internal.mesh.Mesh;
+import dev.carabiner.internal.vertx.Polls;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.lang.System.Logger;
@@ -26,7 +27,6 @@ final class MeshDiscovery extends TcpIpConfig {
     private static final Duration CHOICE_TIMEOUT = Duration.ofSeconds(20);
 
     private static final long RESPONSE_TIMEOUT_SECONDS = 5;
-    private static final long POLL_INTERVAL_MILLIS = 20;
 
     private final Vertx vertx;
     private final Mesh mesh;
@@ -67,14 +67,16 @@ final class MeshDiscovery extends TcpIpConfig {
     }
 
     private Future<List<String>> addresses(long boundNanos) {
-        if (chosen) {
-            return Future.succeededFuture(SeedChoice.addresses(mesh.discoveredMembers()));
-        }
-        Optional<List<String>> choice =
-                SeedChoice.addresses(name, memberId, mesh.hasSearched(), mesh.discoveredMembers());
-        if (choice.isEmpty() && System.nanoTime() - boundNanos < 0) {
-            return vertx.timer(POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS).compose(later -> addresses(boundNanos));
-        }
+        return Polls.until(vertx, () -> chosen || choice().isPresent() || System.nanoTime() - boundNanos >= 0)
+                .map(clear -> chosen ? SeedChoice.addresses(mesh.discoveredMembers()) : choose());
+    }
+
+    private Optional<List<String>> choice() {
+        return SeedChoice.addresses(name, memberId, mesh.hasSearched(), mesh.discoveredMembers());
+    }
+
+    private List<String> choose() {
+        Optional<List<String>> choice = choice();
         if (choice.isEmpty()) {
             LOG.log(
                     Level.WARNING,
@@ -87,6 +89,6 @@ final class MeshDiscovery extends TcpIpConfig {
             // In the same task, so that no other member decides the same meanwhile.
             mesh.setNotice(SeedChoice.NOTICE, SeedChoice.STARTS);
         }
-        return Future.succeededFuture(addresses);
+        return addresses;
     }
 }

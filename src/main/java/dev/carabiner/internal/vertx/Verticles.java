@@ -10,14 +10,15 @@ import io.vertx.core.internal.deployment.DeploymentManager;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Follows and stops the verticles of an application, beyond the public interface of Vert.x. */
 public final class Verticles {
     private static final Logger LOG = System.getLogger(Verticles.class.getName());
-    private static final long POLL_INTERVAL_MILLIS = 20;
 
     private Verticles() {}
 
@@ -60,11 +61,15 @@ public final class Verticles {
      * children fails to stop. Call this on a context that belongs to no verticle.
      */
     public static Future<Void> undeploy(Vertx vertx, String id) {
-        return undeploy(vertx, id, false);
+        AtomicBoolean broken = new AtomicBoolean();
+        Supplier<Future<Void>> ask = () -> askToStop(vertx, id, broken.get()).onFailure(failure -> broken.set(true));
+        BooleanSupplier gone = () -> !vertx.deploymentIDs().contains(id);
+        return ask.get()
+                .eventually(() -> Polls.until(vertx, gone, () -> ask.get().otherwiseEmpty()));
     }
 
     /** @param broken whether a descendant has failed to stop, which leaves those above it half stopped */
-    private static Future<Void> undeploy(Vertx vertx, String id, boolean broken) {
+    private static Future<Void> askToStop(Vertx vertx, String id, boolean broken) {
         DeploymentContext deployment = manager(vertx).deployment(id);
         if (deployment == null || !vertx.deploymentIDs().contains(id)) {
             return Future.succeededFuture();
@@ -73,18 +78,17 @@ public final class Verticles {
         List<DeploymentContext> stoppingChildren = manager(vertx).deployments().stream()
                 .filter(other -> other.isChild() && isStopping(other))
                 .toList();
-        Future<Void> asked = Future.succeededFuture();
+
         if (!stopping) {
-            asked = vertx.undeploy(id);
-        } else if (stoppingChildren.isEmpty()) { // Asked again sooner, it would not wait for its children.
-            asked = vertx.undeploy(id).otherwiseEmpty();
-        } else if (broken) {
+            return vertx.undeploy(id);
+        }
+        if (stoppingChildren.isEmpty()) { // Asked again sooner, it would not wait for its children.
+            return vertx.undeploy(id).otherwiseEmpty();
+        }
+        if (broken) {
             stoppingChildren.forEach(child -> vertx.undeploy(child.id()));
         }
-        Future<Void> outcome = asked;
-        return outcome.eventually(() -> vertx.deploymentIDs().contains(id)
-                ? vertx.timer(POLL_INTERVAL_MILLIS).compose(later -> undeploy(vertx, id, broken || outcome.failed()))
-                : Future.succeededFuture());
+        return Future.succeededFuture();
     }
 
     /**

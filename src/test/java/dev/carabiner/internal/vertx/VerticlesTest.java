@@ -94,6 +94,24 @@ final class VerticlesTest {
     }
 
     @Test
+    void undeploy_afterManyPolls_completesOnAShallowStack() {
+        Promise<Void> stopping = Promise.promise();
+        String id = await(parent(
+                "top",
+                () -> deploy("child", Future::succeededFuture, () -> {
+                    stopping.complete();
+                    return vertx.timer(600);
+                })));
+        var unused = vertx.undeploy(id);
+        await(stopping.future());
+
+        int frames = await(CallerPromise.call(vertx, Contexts.create(vertx), () -> Verticles.undeploy(vertx, id)
+                .map(gone -> Thread.currentThread().getStackTrace().length)));
+
+        assertThat(frames).isLessThan(150);
+    }
+
+    @Test
     void undeployAll_alsoStopsAVerticleThatStartsMeanwhile() {
         Promise<Void> started = Promise.promise();
         Future<String> late = deploy("late", started::future, Future::succeededFuture);

@@ -11,6 +11,7 @@ import dev.carabiner.internal.tools.bench.driver.Locker;
 import dev.carabiner.internal.tools.bench.driver.Order;
 import dev.carabiner.internal.values.LockName;
 import dev.carabiner.internal.vertx.Contexts;
+import dev.carabiner.internal.vertx.Polls;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
@@ -22,7 +23,6 @@ import java.util.stream.IntStream;
 
 /** A member of Carabiner with callers in it, as in an application that is a member itself. */
 final class MeasuredMember implements Driver {
-    private static final long POLL_INTERVAL_MILLIS = 20;
 
     private final Carabiner member;
     private final ClusterMember cluster;
@@ -44,13 +44,10 @@ final class MeasuredMember implements Driver {
 
     /** Completes when so many members are in the ring, for the owners depend on them. */
     static Future<MeasuredMember> join(Carabiner member, int members) {
-        return member.join().compose(joined -> whenWhole(member, members));
-    }
-
-    private static Future<MeasuredMember> whenWhole(Carabiner member, int members) {
-        return member.ring().snapshot().members().size() >= members
-                ? Future.succeededFuture(new MeasuredMember(member))
-                : member.vertx().timer(POLL_INTERVAL_MILLIS).compose(later -> whenWhole(member, members));
+        return member.join()
+                .compose(joined -> Polls.until(
+                        member.vertx(), () -> member.ring().snapshot().members().size() >= members))
+                .map(whole -> new MeasuredMember(member));
     }
 
     @Override
