@@ -34,7 +34,7 @@ public final class Polls {
                 .compose(later -> step.get())
                 .map(stepped -> {
                     poll(vertx, condition, step, done);
-                    return stepped;
+                    return null;
                 })
                 .onFailure(done::tryFail);
     }
