@@ -17,6 +17,8 @@ final class SeatExecutor implements RaftNodeExecutor {
     private final Deque<Runnable> waiting = new ArrayDeque<>();
     private final Deque<Runnable> idleTasks = new ArrayDeque<>();
     private boolean running;
+    private boolean runningIdleTasks;
+
     private boolean ended;
 
     SeatExecutor(Timers timers, SeatClock clock) {
@@ -39,20 +41,31 @@ final class SeatExecutor implements RaftNodeExecutor {
         } finally {
             running = false;
         }
-        for (Runnable next = idleTasks.poll(); next != null; next = idleTasks.poll()) {
-            next.run();
-        }
+        runIdleTasks();
     }
 
     /**
      * Runs a task when MicroRaft has no tasks left. It has then produced all its messages, and the
-     * task may safely use the seat, or end it.
+     * task may safely use the seat, or end it. Such tasks run in order, and never one inside another:
+     * a commit can complete hundreds of operations whose callers each propose the next.
+     *
      */
     void whenIdle(Runnable task) {
-        if (running) {
-            idleTasks.add(task);
-        } else {
-            task.run();
+        idleTasks.add(task);
+        runIdleTasks();
+    }
+
+    private void runIdleTasks() {
+        if (running || runningIdleTasks) {
+            return;
+        }
+        runningIdleTasks = true;
+        try {
+            for (Runnable next = idleTasks.poll(); next != null; next = idleTasks.poll()) {
+                next.run();
+            }
+        } finally {
+            runningIdleTasks = false;
         }
     }
 

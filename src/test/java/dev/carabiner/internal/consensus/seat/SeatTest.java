@@ -262,6 +262,24 @@ class SeatTest {
     }
 
     @Test
+    void results_ofOneCommit_whoseCallersProposeAgain_arriveInOrder_withoutNesting() {
+        int callers = 200;
+        seat.start("a");
+        seat.receive("b", voted("b", 1));
+        followersHave(1);
+        List<Integer> finished = new ArrayList<>();
+        IntStream.range(0, callers)
+                .forEach(caller -> seat.propose(new Operation.Read("r"), result -> {
+                    seat.propose(new Operation.Read("r"), next -> {});
+                    finished.add(caller);
+                }));
+
+        followersHave(1 + callers);
+
+        assertThat(finished).hasSize(callers).isSorted();
+    }
+
+    @Test
     void append_thatWaitsWhenAnotherLeaderReplacesTheLog_neverLeaves() {
         seat.start("a");
         seat.receive("b", voted("b", 1));
