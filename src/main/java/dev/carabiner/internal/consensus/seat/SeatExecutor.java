@@ -18,7 +18,6 @@ final class SeatExecutor implements RaftNodeExecutor {
     private final Deque<Runnable> idleTasks = new ArrayDeque<>();
     private boolean running;
     private boolean runningIdleTasks;
-
     private boolean ended;
 
     SeatExecutor(Timers timers, SeatClock clock) {
@@ -48,7 +47,6 @@ final class SeatExecutor implements RaftNodeExecutor {
      * Runs a task when MicroRaft has no tasks left. It has then produced all its messages, and the
      * task may safely use the seat, or end it. Such tasks run in order, and never one inside another:
      * a commit can complete hundreds of operations whose callers each propose the next.
-     *
      */
     void whenIdle(Runnable task) {
         idleTasks.add(task);
