@@ -24,8 +24,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Rolls three members of the latest release, with data directories, to this build. Meanwhile a
- * client takes locks, and the members run partitions, host entities and send to them.
+ * Rolls three members of the latest release, with data directories, to this build, back, and
+ * forward again. Meanwhile a client takes locks, and the members run partitions, host entities and
+ * send to them.
  */
 @ExtendWith(VertxExtension.class)
 final class RollCampaign {
@@ -35,7 +36,7 @@ final class RollCampaign {
     private Path folder;
 
     @Test
-    void release_withEntitiesAndPartitions_rollsToThisBuild_withoutALossOrAFailure(Vertx vertx) throws Throwable {
+    void release_withEntitiesAndPartitions_rollsThroughAndBack_withoutALossOrAFailure(Vertx vertx) throws Throwable {
         Files.createDirectory(folder.resolve(RUNNING));
         for (String file : List.of(HANDLED, CONFIRMED, FAILED, FAULTS)) {
             Files.createFile(folder.resolve(file));
@@ -47,6 +48,16 @@ final class RollCampaign {
             awaitWork();
 
             cluster.whileAClientWorks(() -> {
+                cluster.preventSwitch();
+                cluster.roll(RollingCluster.THIS, RELEASED);
+                StandingLease written = StandingLease.acquire(cluster.member(1), "written");
+                awaitWork();
+
+                cluster.roll(RollingCluster.release(RELEASED), RELEASED);
+                written.assertHeldAt(cluster.member(2));
+                awaitWork();
+
+                cluster.allowSwitch();
                 cluster.roll(RollingCluster.THIS, RELEASED);
                 cluster.awaitNewestFormat();
                 awaitWork();
