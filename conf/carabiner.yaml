@@ -219,8 +219,8 @@ locks:
   shards: 32
 
   # Spreads the shards over all members by the ring. Default: false, so the leader owns all, unless weights differ or
-  # the leases take over 1 MiB. The leader's value counts. Cost: far fewer locks per second. In return, a failure affects
-  # fewer locks, and waits share the heap of all members.
+  # the leases of many locks take over 1 MiB. The leader's value counts. Cost: far fewer locks per second. In return, a
+  # failure affects fewer locks, and waits share the heap of all members.
   spread: false
 
   ttl:

@@ -261,7 +261,7 @@ enum OptionKey {
             "locks.spread",
             "false",
             "true, false; the leader's value counts",
-            "spreads the shards over all members by the ring, as different weights or over 1 MiB of leases also do. Otherwise the leader owns all",
+            "spreads the shards over all members by the ring, as different weights do, and usually over 1 MiB of leases. Otherwise the leader owns all",
             "far fewer locks per second; in return, a failure affects fewer locks, and waits share the heap of all members"),
     LOCKS_TTL_DEFAULT(
             "locks.ttl.default",

@@ -308,6 +308,11 @@ public final class SimGroup {
             }
 
             @Override
+            public long largestRegisterBytes() {
+                return node.largestRegisterBytes();
+            }
+
+            @Override
             public boolean leads() {
                 return node.view().leads();
             }

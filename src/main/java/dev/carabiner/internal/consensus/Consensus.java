@@ -226,6 +226,10 @@ public final class Consensus {
         return seat.map(ownSeat -> ownSeat.registers().bytes()).orElse(0L);
     }
 
+    public long largestRegisterBytes() {
+        return seat.map(ownSeat -> ownSeat.registers().largestBytes()).orElse(0L);
+    }
+
     boolean hasSeat() {
         return seat.isPresent();
     }

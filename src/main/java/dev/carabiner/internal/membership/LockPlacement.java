@@ -18,6 +18,11 @@ import java.util.function.LongSupplier;
  * commit passes through it anyway, so the requests of one iteration need one message and one entry.
  * A large table is spread, because one member would take too long to take it over.
  *
+ * <p>A large table is <b>lopsided</b> if it would be small without one shard, as when one lock has
+ * thousands of readers. Spreading gains little then, and that shard moves in one piece, which can
+ * stall a starved member until it counts as failed. So such a table is spread only when it would
+ * have to change its owner anyway. It never follows the lead, or each new leader would stall.
+ *
  * <p>Only the leader decides this. Other members merely replace an owner that is no longer active.
  */
 final class LockPlacement {
@@ -58,6 +63,7 @@ final class LockPlacement {
     private OptionalLong sinceNanos = OptionalLong.empty();
 
     private OptionalLong largeNanos = OptionalLong.empty();
+    private boolean lopsided;
     private long updatedNanos;
     private long arrivedNanos;
     private OptionalLong ownerSinceNanos = OptionalLong.empty();
@@ -79,9 +85,11 @@ final class LockPlacement {
         long since = (owner.filter(live::isFollowedBy).isPresent() ? ownerSinceNanos : sinceNanos).orElse(nowNanos);
         leader = live.leader();
         sinceNanos = live.leads() ? OptionalLong.of(since) : OptionalLong.empty();
-        largeNanos = registerBytes.getAsLong() >= (partsDue() > 0 ? SMALL_BYTES : RingView.LARGE_TABLE_BYTES)
-                ? OptionalLong.of(largeNanos.orElse(nowNanos))
-                : OptionalLong.empty();
+        long bytes = registerBytes.getAsLong();
+        boolean spreading = partsDue() > 0;
+        boolean large = bytes >= (spreading ? SMALL_BYTES : RingView.LARGE_TABLE_BYTES);
+        lopsided = large && !spreading && bytes - live.largestRegisterBytes() < SMALL_BYTES;
+        largeNanos = large && !lopsided ? OptionalLong.of(largeNanos.orElse(nowNanos)) : OptionalLong.empty();
         seenOwner = owner;
         updatedNanos = nowNanos;
     }
@@ -114,7 +122,7 @@ final class LockPlacement {
             return Optional.empty();
         }
         if (leads && isAmong(selfId, active) && (!stays || delayLeft().isEmpty())) {
-            return Optional.of(selfId);
+            return lopsided ? before.filter(selfId::equals) : Optional.of(selfId);
         }
         return stays || before.isEmpty()
                 ? before

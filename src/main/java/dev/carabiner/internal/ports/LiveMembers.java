@@ -36,6 +36,11 @@ public interface LiveMembers {
         return 0;
     }
 
+    /** The same for the largest register alone. */
+    default long largestRegisterBytes() {
+        return 0;
+    }
+
     /**
      * Whether this member may take others out of the ring. Only the leader may, unless it runs no
      * membership.

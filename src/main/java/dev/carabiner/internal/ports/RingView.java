@@ -32,7 +32,7 @@ public record RingView(
     /** Shard i belongs to part i modulo this. */
     public static final int PARTS = 8;
 
-    /** From this size of the registers on, the shards are spread: 5,000 to 10,000 leases. */
+    /** From this size of the registers on, the shards are usually spread: 5,000 to 10,000 leases. */
     public static final long LARGE_TABLE_BYTES = 1 << 20;
 
     /**

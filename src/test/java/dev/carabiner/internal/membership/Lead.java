@@ -4,8 +4,12 @@ import dev.carabiner.internal.ports.LiveMembers;
 import java.util.Optional;
 import java.util.Set;
 
-/** What a member knows of the lead. */
-record Lead(boolean leads, Optional<String> leader, Set<String> ids) implements LiveMembers {
+/** What a member knows of the lead, and of the largest register. */
+record Lead(boolean leads, Optional<String> leader, Set<String> ids, long largestRegisterBytes) implements LiveMembers {
+    Lead(boolean leads, Optional<String> leader, Set<String> ids) {
+        this(leads, leader, ids, 0);
+    }
+
     Lead(boolean leads) {
         this(leads, Optional.empty(), Set.of());
     }

@@ -135,6 +135,57 @@ final class LockPlacementTest {
         assertThat(placement.spreadParts(3)).as("a follower").isEqualTo(3);
     }
 
+    @Test
+    void lopsidedTable_staysWithItsLeader() {
+        registerBytes = RingView.LARGE_TABLE_BYTES;
+        Lead lead = leadWithLargest(registerBytes - LockPlacement.SMALL_BYTES + 1);
+
+        placement.update(lead, Optional.of("a"), 0);
+        placement.update(lead, Optional.of("a"), 10 * LockPlacement.SPREAD_DELAY.toNanos());
+
+        assertThat(owner("a", A, B)).contains("a");
+        assertThat(placement.spreadParts(0)).isZero();
+    }
+
+    @Test
+    void lopsidedTable_isSpreadInsteadOfFollowingTheLead() {
+        registerBytes = RingView.LARGE_TABLE_BYTES;
+
+        placement.update(leadWithLargest(registerBytes), AT_B, 0);
+        assertThat(owner("b", A, B)).contains("b");
+        assertThat(owner("dead", A, B)).isEmpty();
+
+        placement.update(leadWithLargest(registerBytes), AT_B, DELAY);
+        assertThat(owner("b", A, B)).isEmpty();
+    }
+
+    @Test
+    void smallTable_inOneShard_followsTheLead() {
+        registerBytes = RingView.LARGE_TABLE_BYTES - 1;
+
+        placement.update(leadWithLargest(registerBytes), AT_B, 0);
+        placement.update(leadWithLargest(registerBytes), AT_B, DELAY);
+
+        assertThat(owner("b", A, B)).contains("a");
+    }
+
+    @Test
+    void table_thatGetsLopsidedWhileItSpreads_goesOnSpreading() {
+        long delay = LockPlacement.SPREAD_DELAY.toNanos();
+        registerBytes = RingView.LARGE_TABLE_BYTES;
+        Lead lead = leadWithLargest(registerBytes - LockPlacement.SMALL_BYTES);
+        placement.update(lead, AT_B, 0);
+        placement.update(lead, AT_B, delay);
+
+        placement.update(leadWithLargest(registerBytes), AT_B, delay + LockPlacement.PART_INTERVAL.toNanos());
+
+        assertThat(placement.spreadParts(1)).isEqualTo(2);
+    }
+
+    private static Lead leadWithLargest(long bytes) {
+        return new Lead(true, Optional.empty(), Set.of(), bytes);
+    }
+
     private Optional<String> ownerAt(long nanos, long bytes) {
         registerBytes = bytes;
         placement.update(new Lead(true), Optional.of("a"), nanos);

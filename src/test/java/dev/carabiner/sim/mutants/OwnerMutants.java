@@ -135,6 +135,11 @@ final class OwnerMutants {
                     failing("HandoverInboxTest#received_afterALatePartOfAnEarlierHandover_isStillWhole"),
                     edit(INBOX, "HANDOVER_LIMIT = 4", "HANDOVER_LIMIT = 1")),
             Mutant.of(
+                    "a lopsided table is spread",
+                    "A shard that holds most of a large table does not move without need.",
+                    failing("LockPlacementTest#lopsidedTable_staysWithItsLeader"),
+                    edit("LockPlacement", "lopsided = large &&", "lopsided = false &&")),
+            Mutant.of(
                     "no remaining times",
                     "A handover commits the remaining times, or a holder that renewed late is expired early.",
                     edit(OWNERSHIP, "leftNanos / 1_000_000 + 1", "leftNanos / 2_000_000")));

@@ -192,7 +192,7 @@ class LeaderSimulationTest {
     void stoppingLeader_ofALargeTable_leadsUntilItsShardsHaveMoved_unlessItIsFar(long seed) {
         for (Duration roundTrip : List.of(ofMillis(40), ofMillis(250))) {
             TimedCluster cluster = started(new TimedCluster(seed, 32, true)); // Each member gets some shards.
-            cluster.enlargeRegisters();
+            cluster.enlargeRegisters(4);
             TimedCluster.HOSTS.forEach(host -> cluster.distance(host, roundTrip));
             cluster.followers().forEach(host -> {
                 host.keep(12);
@@ -212,6 +212,19 @@ class LeaderSimulationTest {
             cluster.pass(ofSeconds(15));
             assertThat(cluster.running()).doesNotContain(leader);
             assertThat(cluster.lostLeases()).isZero();
+        }
+    }
+
+    @TimedSeeds
+    void largeTable_isSpread_unlessItLiesInOneShard(long seed) {
+        for (int shards : List.of(1, 2)) {
+            TimedCluster cluster = started(seed);
+            TimedHost owner = cluster.leader();
+
+            cluster.enlargeRegisters(shards);
+            cluster.pass(ofSeconds(40));
+
+            assertThat(owner.member.view().lockOwner().isPresent()).isEqualTo(shards == 1);
         }
     }
 
@@ -265,7 +278,7 @@ class LeaderSimulationTest {
     @TimedSeeds
     void leaderOfALargeTable_thatGivesUpItsVote_choosesTheHigherPriority(long seed) {
         TimedCluster cluster = startedWithPriorities(seed, false);
-        cluster.enlargeRegisters();
+        cluster.enlargeRegisters(4);
         assertSuccessorByPriority(cluster, seed);
     }
 

@@ -118,16 +118,18 @@ final class TimedCluster {
         hosts.add(new TimedHost(members, member, service));
     }
 
-    /** Makes the registers as large as thousands of leases would. */
-    void enlargeRegisters() {
+    /** Makes the registers as large as thousands of leases would, if those lay in so many shards. */
+    void enlargeRegisters(int shards) {
         members.registerBytes(() -> RingView.LARGE_TABLE_BYTES);
-        SimRegister ballast = new SimRegister(scheduler, members.network(), "ballast");
-        ballast.keptBy(group);
         SimMember writer = leader().member;
-        Buffer value = Buffer.buffer(new byte[(int) RingView.LARGE_TABLE_BYTES]);
-        writer.context().run(() -> {
-            var unused = ballast.port(writer.id(), writer.context()).compareAndSet(null, value);
-        });
+        Buffer value = Buffer.buffer(new byte[(int) RingView.LARGE_TABLE_BYTES / shards]);
+        for (int shard = 0; shard < shards; shard++) {
+            SimRegister ballast = new SimRegister(scheduler, members.network(), "ballast/" + shard);
+            ballast.keptBy(group);
+            writer.context().run(() -> {
+                var unused = ballast.port(writer.id(), writer.context()).compareAndSet(null, value);
+            });
+        }
     }
 
     long registerBytes() {

@@ -50,6 +50,7 @@ final class ConsensusHost {
 
     private volatile long groupBornMillis;
     private volatile long registerBytes;
+    private volatile long largestRegisterBytes;
 
     private final MemberIds ids;
     private final RegisterBus bus;
@@ -240,6 +241,7 @@ final class ConsensusHost {
             refresh();
         }
         registerBytes = consensus().registerBytes();
+        largestRegisterBytes = consensus().largestRegisterBytes();
         consensus().generation().ifPresent(present -> groupBornMillis = present.bornMillis());
     }
 
@@ -338,5 +340,9 @@ final class ConsensusHost {
 
     long registerBytes() {
         return registerBytes;
+    }
+
+    long largestRegisterBytes() {
+        return largestRegisterBytes;
     }
 }

@@ -197,6 +197,11 @@ public final class MemberRegisters implements LiveMembers, CounterTable {
         return host.registerBytes();
     }
 
+    @Override
+    public long largestRegisterBytes() {
+        return host.largestRegisterBytes();
+    }
+
     /** Whether this member is the leader, or maintains the ring because the leader does not. */
     @Override
     public boolean mayRemoveOthers() {

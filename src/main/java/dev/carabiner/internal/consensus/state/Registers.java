@@ -105,6 +105,14 @@ public final class Registers {
                 .sum();
     }
 
+    /** Returns the length of the longest value. */
+    public long largestBytes() {
+        return entries.values().stream()
+                .mapToLong(entry -> entry.value().length())
+                .max()
+                .orElse(0);
+    }
+
     private static Optional<Buffer> encodeCount(OptionalLong result) {
         return result.isPresent() ? Optional.of(Buffer.buffer().appendLong(result.getAsLong())) : Optional.empty();
     }

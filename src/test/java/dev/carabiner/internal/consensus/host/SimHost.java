@@ -159,6 +159,10 @@ public final class SimHost {
         return host().groupBornMillis();
     }
 
+    public long largestRegisterBytes() {
+        return host().largestRegisterBytes();
+    }
+
     /** Returns a register for writing. Use {@link #read} for reading, so that the host sees the ring. */
     public Register register(String name) {
         return host().register(name);
