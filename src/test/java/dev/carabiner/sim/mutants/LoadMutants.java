@@ -78,7 +78,12 @@ final class LoadMutants {
                     "renewals have no reserve",
                     "Releases cannot keep a renewal waiting.",
                     failing("LockRouterTest#renewals_besideAFullWindow_haveABoundedReserve"),
-                    edit("LockRouter", "reserve.hasRoom(shard)", "false")),
+                    edit("LockRouter", "!calls.hasRenewals()", "true")),
+            Mutant.of(
+                    "large renewals fill the reserve of small ones",
+                    "A holder of thousands of leases cannot keep the renewal of a few waiting.",
+                    failing("LockRouterTest#smallRenewal_passesLargeOnes_butNoneOfItsOwnLease"),
+                    edit("LockRouter", "? smallReserve : reserve", "? reserve : reserve")),
             Mutant.of(
                     "a slow member is taken for dead",
                     "A client stays with a member that has a quorum, and awaits its renewals.",

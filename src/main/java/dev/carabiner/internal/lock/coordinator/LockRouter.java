@@ -42,6 +42,8 @@ public final class LockRouter {
     private final Window window;
     /** Takes renewals while the window is full, so that releases cannot keep them waiting. */
     private final Window reserve;
+    /** The same for renewals of a few leases. Those of thousands fill a reserve until a slow owner replies. */
+    private final Window smallReserve;
 
     private final Map<Call, Admission> inFlight = new LinkedHashMap<>();
 
@@ -63,6 +65,7 @@ public final class LockRouter {
         this.outbox = new CommandOutbox(ports, ring, sender, this::startReadyCalls);
         this.window = new Window(WINDOW_FACTOR * settings.limits().window(), settings.shards());
         this.reserve = new Window(settings.limits().window(), settings.shards());
+        this.smallReserve = new Window(settings.limits().window(), settings.shards());
         for (int shard = 0; shard < settings.shards(); shard++) {
             int index = shard;
             routes.add(new ShardRoute(shard, ports, ring, outbox, () -> redirectCallsOf(index)));
@@ -91,7 +94,7 @@ public final class LockRouter {
         Call call = new Call(routes.get(shard), plan, current.id(), this::onEnd);
         count(plan.target(), 1);
         if (routes.get(shard).closed || (unsent.get(shard).isEmpty() && window.hasRoom(shard))) {
-            start(call);
+            start(call, window);
         } else {
             unsent.get(shard).add(call);
             call.awaitAdmission();
@@ -177,8 +180,7 @@ public final class LockRouter {
         return routes.get(shard).isSilentFor(time);
     }
 
-    private void start(Call call) {
-        Window room = window.hasRoom(call.target().shard()) ? window : reserve;
+    private void start(Call call, Window room) {
         inFlight.put(call, new Admission(room, ports.ticker().nanoTime()));
         room.enter(call.target().shard(), call.target().weight());
         call.attempt();
@@ -211,14 +213,22 @@ public final class LockRouter {
             ready.remove(shard);
             routes.get(shard).retryLostAttempts();
             while (mayStartNext(shard)) {
-                start(unsent.get(shard).take());
+                Window room = roomOfNext(shard);
+                start(unsent.get(shard).take(), room);
             }
         }
     }
 
     private boolean mayStartNext(int shard) {
+        return !unsent.get(shard).isEmpty() && roomOfNext(shard).hasRoom(shard);
+    }
+
+    private Window roomOfNext(int shard) {
         UnsentCalls calls = unsent.get(shard);
-        return window.hasRoom(shard) ? !calls.isEmpty() : calls.hasRenewals() && reserve.hasRoom(shard);
+        if (window.hasRoom(shard) || !calls.hasRenewals()) {
+            return window;
+        }
+        return calls.hasSmallRenewals() ? smallReserve : reserve;
     }
 
     private void count(CallTarget target, int sign) {

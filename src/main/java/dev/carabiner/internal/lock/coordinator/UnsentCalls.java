@@ -90,6 +90,11 @@ final class UnsentCalls {
         return !smallRenewals.isEmpty() || !renewals.isEmpty();
     }
 
+    /** Whether the next call is a renewal of a few leases, and passes the others. */
+    boolean hasSmallRenewals() {
+        return !smallRenewals.isEmpty();
+    }
+
     /** Removes the next call; there must be one. */
     Call take() {
         Set<Call> urgent = smallRenewals.isEmpty() ? renewals : smallRenewals;

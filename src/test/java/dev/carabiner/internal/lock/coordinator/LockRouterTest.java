@@ -25,6 +25,7 @@ import dev.carabiner.internal.values.LockName;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -350,15 +351,13 @@ final class LockRouterTest {
         IntStream.range(0, 100).forEach(i -> call(CallTarget.renewal(0, many), "large"));
         call(CallTarget.renewal(0, many.subList(0, 1)), "one of those");
         call(CallTarget.renewal(0, List.of(LockTestCluster.key("other"))), "small");
-        time.settle();
-        asks.clear();
-
-        answer(1, REPLY);
-        time.settle();
 
         assertThat(commands())
+                .as("before any reply")
                 .extracting(command -> ((LockCommand.Get) command).lock().value())
-                .containsExactly("small", "large");
+                .endsWith("large", "small")
+                .hasSizeLessThan(100)
+                .doesNotContain("one of those");
     }
 
     @Test
@@ -438,18 +437,20 @@ final class LockRouterTest {
         assertThat(asks).extracting(Commands::closedBelow).containsExactly(reclaim.number(), number(1));
     }
 
-    @Test
-    void renewals_besideAFullWindow_haveABoundedReserve() {
+    @ParameterizedTest
+    @CsvSource({"1, 1", "8, 2"})
+    void renewals_besideAFullWindow_haveABoundedReserve(int leases, int weight) {
         owner(1, "m1");
         IntStream.range(0, 2_000).forEach(i -> call(CallTarget.release(0, LockTestCluster.key("r" + i)), "flood"));
         int sent = commands().size();
 
         IntStream.range(0, 2_000)
-                .forEach(i -> call(CallTarget.renewal(0, List.of(LockTestCluster.key("k" + i))), "renewal"));
+                .mapToObj(i -> Collections.nCopies(leases, LockTestCluster.key("k" + i)))
+                .forEach(keys -> call(CallTarget.renewal(0, keys), "renewal"));
         answer(sent + 1, REPLY);
         time.settle();
 
-        assertThat(commands()).hasSize(sent + LockLimits.DEFAULT.window() + 1);
+        assertThat(commands()).hasSize(sent + LockLimits.DEFAULT.window() / weight + 1);
     }
 
     @ParameterizedTest
