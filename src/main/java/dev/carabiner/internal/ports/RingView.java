@@ -68,13 +68,14 @@ public record RingView(
     }
 
     /**
-     * Whether this member leaves while the shards are spread, as those of a large table are. Its
-     * successors take a few at a time, and it serves the others meanwhile.
+     * Whether the successors of this member take a few shards at a time, while it serves the others.
+     * They do while a member leaves and the shards are spread, as those of a large table are. That
+     * includes members that stay: a leave ends all {@link #arrivals}, so they give up shards too.
      */
     public boolean handsOverInTurns(String memberId) {
         return lockOwner().isEmpty()
                 && !lockRing().isEmpty()
-                && members().stream()
-                        .anyMatch(member -> member.id().equals(memberId) && member.state() == MemberState.LEAVING);
+                && members().stream().anyMatch(member -> member.state() == MemberState.LEAVING)
+                && members().stream().anyMatch(member -> member.id().equals(memberId));
     }
 }

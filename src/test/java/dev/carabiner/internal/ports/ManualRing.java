@@ -20,6 +20,7 @@ public final class ManualRing implements SharedRing {
     private final List<Consumer<RingView>> listeners = new ArrayList<>();
     private RingView view = viewOf(0, List.of(), List.of());
     private Optional<RingView> unheard = Optional.empty();
+    private Future<?> readsReturn = Future.succeededFuture();
 
     /**
      * A view in which {@code owners} own everything, and {@code others} are members that
@@ -32,6 +33,14 @@ public final class ManualRing implements SharedRing {
         HashRing ring = HashRing.of(
                 RingHash.XXH3, 64, owners.stream().map(RingMember::of).toList());
         return new RingView(version, Format.NEWEST, members, ring);
+    }
+
+    /** A view in which {@code owner} owns everything. Of the two others, only one is leaving. */
+    public static RingView viewBesideALeave(long version, String owner, String staying, String leaving) {
+        RingView without = viewOf(version, List.of(owner), List.of(leaving));
+        List<Member> members = new ArrayList<>(without.members());
+        members.add(member(staying, MemberState.ACTIVE));
+        return new RingView(version, Format.NEWEST, members, without.ring());
     }
 
     private static Member member(String id, MemberState state) {
@@ -49,6 +58,11 @@ public final class ManualRing implements SharedRing {
         unheard = Optional.of(next);
     }
 
+    /** Lets no refresh return before this has succeeded. */
+    public void holdRefreshesUntil(Future<?> end) {
+        readsReturn = end;
+    }
+
     @Override
     public RingView view() {
         return view;
@@ -57,7 +71,7 @@ public final class ManualRing implements SharedRing {
     @Override
     public Future<RingView> refresh() {
         unheard.ifPresent(this::show);
-        return Future.succeededFuture(view);
+        return readsReturn.map(view);
     }
 
     @Override

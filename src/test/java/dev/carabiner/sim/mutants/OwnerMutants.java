@@ -117,6 +117,16 @@ final class OwnerMutants {
                     failing("ShardLaneTest#claim_partsOfTheHandoverNeverEnd_goesOnAfterTwoSeconds"),
                     edit(CLAIM, "handoverEndNanos - context.now().nanos()", "Long.MAX_VALUE")),
             Mutant.of(
+                    "a large shard is awaited no longer than a small one",
+                    "A claim does not race with a handover that is merely slow.",
+                    failing("ShardLaneTest#claim_ofALargeShard_awaitsASlowHandover"),
+                    edit(CLAIM, "this::onSilence", "this::stopAwaitingHandover")),
+            Mutant.of(
+                    "a late handover is ignored",
+                    "A claim writes nothing that is known to fail.",
+                    failing("ShardLaneTest#claim_whoseReadALateHandoverHasOutdated_readsAgainBeforeItWrites"),
+                    edit(CLAIM, "repliedLate = true", "repliedLate = false")),
+            Mutant.of(
                     "some waits of a handover are taken for all",
                     "If waits are missing from a handover, their coordinators reclaim them before any grant.",
                     failing("HandoverInboxTest#received_withoutSomeOfTheWaits_isNothing"),

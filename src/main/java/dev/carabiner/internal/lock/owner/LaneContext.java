@@ -32,7 +32,7 @@ public final class LaneContext {
     /** The bytes of shards to claim or hand over in one iteration: about 2,000 leases. */
     private static final int MOVE_LIMIT = 256 << 10;
 
-    /** How many large shards this member takes over from a leaving one at the same time. */
+    /** How many large shards this member takes over at the same time, while another leaves. */
     private static final int HANDOVER_LIMIT = 3;
 
     private final String memberId;

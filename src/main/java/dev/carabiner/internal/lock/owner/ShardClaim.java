@@ -44,7 +44,7 @@ final class ShardClaim {
      */
     static final Duration HANDOVER_TIMEOUT = Duration.ofMillis(500);
 
-    /** How long a whole handover may take while its parts keep coming. */
+    /** How long a whole handover may take while its parts keep coming, or if the shard is large. */
     static final Duration WHOLE_HANDOVER_TIMEOUT = Duration.ofSeconds(2);
 
     /**
@@ -79,6 +79,10 @@ final class ShardClaim {
     private Future<RingView> ringRead = Future.failedFuture("not read yet");
     /** Whether the handover request was resent because the connection had closed. */
     private boolean requestResent;
+
+    private boolean isLarge;
+    /** Whether the former owner has replied since the last read of the register began. */
+    private boolean repliedLate;
 
     private boolean closed;
 
@@ -131,6 +135,8 @@ final class ShardClaim {
             stopAwaitingHandover();
         } else if (handoverTimer.isPresent()) {
             awaitHandover();
+        } else {
+            repliedLate = true;
         }
     }
 
@@ -156,6 +162,7 @@ final class ShardClaim {
             return;
         }
         refreshRing();
+        repliedLate = false;
         Future<@Nullable Buffer> value = context.read(register);
         ringRead.onComplete(view -> {
             if (view.failed()) {
@@ -190,6 +197,8 @@ final class ShardClaim {
                 Optional<Ownership.OwnerEpoch> living = owner.filter(ownerEpoch -> isAnother(ownerEpoch.owner(), view));
                 if (living.isPresent() && !requestedFrom.equals(living)) {
                     requestInTurn(living.get(), Objects.requireNonNull(bytes));
+                } else if (living.isPresent() && repliedLate) {
+                    readRing(); // The handover has replaced this value, so a write would only fail.
                 } else {
                     claim(bytes);
                 }
@@ -216,7 +225,8 @@ final class ShardClaim {
 
     /** A shard serves nobody while it moves. If all large ones moved together, each would take as long as all. */
     private void requestInTurn(Ownership.OwnerEpoch former, Buffer value) {
-        if (value.length() < LARGE_SHARD_BYTES || !handsOverInTurns(former) || hasTurn()) {
+        isLarge = value.length() >= LARGE_SHARD_BYTES;
+        if (!isLarge || !handsOverInTurns(former) || hasTurn()) {
             requestHandover(former);
         } else {
             later(() -> awaitTurn(former));
@@ -261,7 +271,18 @@ final class ShardClaim {
         long leftNanos = Math.max(0, handoverEndNanos - context.now().nanos());
         Duration silence =
                 Duration.ofNanos(Math.min(HANDOVER_TIMEOUT.plus(handoverTrips()).toNanos(), leftNanos));
-        handoverTimer = Optional.of(context.timers().after(silence, this::stopAwaitingHandover));
+        handoverTimer = Optional.of(context.timers().after(silence, this::onSilence));
+    }
+
+    /** A large shard takes long to commit. A claim that raced with that would write it twice, and take longer. */
+    private void onSilence() {
+        if (isLarge
+                && handoverEndNanos - context.nowNanos() > 0
+                && isAnother(requestedFrom.orElseThrow().owner(), context.ring().view())) {
+            awaitHandover();
+        } else {
+            stopAwaitingHandover();
+        }
     }
 
     /**

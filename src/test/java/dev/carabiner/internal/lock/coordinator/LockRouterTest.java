@@ -479,6 +479,20 @@ final class LockRouterTest {
     }
 
     @Test
+    void calls_stayWithAnOwnerThatStays_whileAnotherMemberLeaves() {
+        owner(1, "m1");
+        ring.show(ManualRing.viewBesideALeave(2, "m2", "m1", "m3"));
+        router.ringChanged();
+        call(CallTarget.of(0), "first");
+        assertThat(receivers).containsExactly("m1");
+
+        answer(1, new LockReply.Moved(2));
+        time.settle();
+
+        assertThat(receivers).containsExactly("m1", "m2");
+    }
+
+    @Test
     void moved_fromAFormerOwner_repeatsNothingAtTheNewOne() {
         owner(1, "m1");
         var unused = call(5_000);

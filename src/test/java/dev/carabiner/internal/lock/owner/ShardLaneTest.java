@@ -28,11 +28,13 @@ import dev.carabiner.internal.ports.ScriptedRegister.Mishap;
 import dev.carabiner.internal.values.FencingToken;
 import dev.carabiner.internal.values.Grant;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -689,12 +691,76 @@ final class ShardLaneTest {
         assertThat(cluster.now(renewal)).isInstanceOf(LockReply.Renewed.class);
     }
 
-    @Test
-    void claims_ofLargeShardsOfALeavingMember_takeTurns() {
-        LockTestCluster cluster = LockTestCluster.served();
+    /** Member m1 owns a shard of more than 32 KiB. */
+    private static LockTestCluster withLargeShard(String... others) {
+        LockTestCluster cluster = LockTestCluster.served(others);
         cluster.now(Future.all(IntStream.range(0, 400)
                 .mapToObj(i -> share(cluster, "x".repeat(100) + i))
                 .toList()));
+        return cluster;
+    }
+
+    @Test
+    void claim_ofALargeShard_awaitsASlowHandover() {
+        LockTestCluster cluster = withLargeShard("m2");
+        cluster.delay(Duration.ofMillis(800));
+
+        cluster.ring(2, List.of("m2"), List.of("m1"));
+        cluster.time.passMillis(700);
+        assertThat(cluster.register.state().owner()).contains("m1");
+        cluster.time.passMillis(1_000);
+
+        assertThat(cluster.member("m2").serving()).isOne();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 2000", "false, 1000"})
+    void claim_ofALargeShardWithASilentOwner_goesOn(boolean staysInTheRing, long millis) {
+        LockTestCluster cluster = withLargeShard("m2");
+        cluster.kill("m1");
+
+        cluster.ring(2, List.of("m2"), List.of("m1"));
+        cluster.time.passMillis(900);
+        assertThat(cluster.member("m2").serving()).isZero();
+        cluster.ring(3, List.of("m2"), staysInTheRing ? List.of("m1") : List.of());
+        cluster.time.passMillis(millis - 900 + 100);
+
+        assertThat(cluster.member("m2").serving()).isOne();
+    }
+
+    @Test
+    void claim_whoseReadALateHandoverHasOutdated_readsAgainBeforeItWrites() {
+        LockTestCluster cluster = LockTestCluster.served("m2");
+        cluster.hold("m1", "a");
+        cluster.lose((to, message) -> message instanceof MemberMessage.HandOver);
+        cluster.ring(2, List.of("m2"), List.of("m1"));
+        cluster.time.passMillis(400);
+        Promise<Void> ringIsRead = Promise.promise();
+        cluster.ringOf("m2").holdRefreshesUntil(ringIsRead.future());
+        cluster.time.passMillis(200); // The claim has read the shard, and waits for the ring.
+
+        cluster.replay(
+                "m1",
+                cluster.sent.stream()
+                        .filter(MemberMessage.HandOver.class::isInstance)
+                        .findFirst()
+                        .orElseThrow());
+        cluster.time.passMillis(50);
+        assertThat(cluster.register.state().owner()).isEmpty();
+        AtomicInteger readsBeforeTheWrite = new AtomicInteger();
+        int reads = cluster.register.readCount();
+        cluster.register.beforeNextWrite(() -> readsBeforeTheWrite.set(cluster.register.readCount() - reads));
+        ringIsRead.complete();
+        cluster.time.passMillis(1_000);
+
+        assertThat(readsBeforeTheWrite).hasValue(1);
+        assertThat(cluster.member("m2").serving()).isOne();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"m3, m1", "m1, m3"})
+    void claims_ofLargeShardsWhileAMemberLeaves_takeTurns(String staying, String leaving) {
+        LockTestCluster cluster = withLargeShard();
         List<MemberMessage> sent = new ArrayList<>();
         ManualRing ring = new ManualRing();
         LockMember successor = new LockMember(
@@ -712,7 +778,7 @@ final class ShardLaneTest {
                 new LockSettings(8, true, false, Duration.ZERO, LockLimits.DEFAULT, 1, 1));
         successor.start();
 
-        ring.show(ManualRing.viewOf(2, List.of("m2"), List.of("m1")));
+        ring.show(ManualRing.viewBesideALeave(2, "m2", staying, leaving));
         cluster.time.passMillis(200);
         assertThat(sent).filteredOn(MemberMessage.HandOver.class::isInstance).hasSize(3);
         var get = new MemberMessage.Commands.ShardCommand(
@@ -724,7 +790,7 @@ final class ShardLaneTest {
                 .filteredOn(MemberMessage.HandOver.class::isInstance)
                 .as("with the one for which a command waits")
                 .hasSize(4);
-        cluster.time.passMillis(2_000);
+        cluster.time.passMillis(6_500);
 
         assertThat(successor.serving()).isEqualTo(8);
     }
