@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ShardClaim {
     /**
-     * How long a former owner may stay silent before this member claims the shard without
+     * How long a former owner may stay silent before this member claims a small shard without
      * a handover.
      */
     static final Duration HANDOVER_TIMEOUT = Duration.ofMillis(500);
@@ -198,7 +198,7 @@ final class ShardClaim {
                 if (living.isPresent() && !requestedFrom.equals(living)) {
                     requestInTurn(living.get(), Objects.requireNonNull(bytes));
                 } else if (living.isPresent() && repliedLate) {
-                    readRing(); // The handover has replaced this value, so a write would only fail.
+                    readRing(); // A handover has probably replaced this value, and a write would fail.
                 } else {
                     claim(bytes);
                 }
