@@ -437,9 +437,17 @@ final class LockRouterTest {
         assertThat(asks).extracting(Commands::closedBelow).containsExactly(reclaim.number(), number(1));
     }
 
-    @ParameterizedTest
-    @CsvSource({"1, 1", "8, 2"})
-    void renewals_besideAFullWindow_haveABoundedReserve(int leases, int weight) {
+    @Test
+    void renewals_besideAFullWindow_haveABoundedReserve() {
+        assertBoundedReserve(8, 2);
+    }
+
+    @Test
+    void smallRenewals_besideAFullWindow_haveABoundedReserve() {
+        assertBoundedReserve(1, 1);
+    }
+
+    private void assertBoundedReserve(int leases, int weight) {
         owner(1, "m1");
         IntStream.range(0, 2_000).forEach(i -> call(CallTarget.release(0, LockTestCluster.key("r" + i)), "flood"));
         int sent = commands().size();
