@@ -73,7 +73,7 @@ final class LoadMutants {
                     "a bulk renewal is repeated early",
                     "Late responses do not multiply renewals.",
                     failing("RenewalScheduleTest#lateResponseInBulk_isAwaitedUntilTheNextRenewalIsDue"),
-                    edit("RenewalSchedule", "first.part(RENEWALS_PER_TTL,", "first.part(6,")),
+                    edit("RenewalSchedule", "shortest.part(RENEWALS_PER_TTL,", "shortest.part(6,")),
             Mutant.of(
                     "renewals have no reserve",
                     "Releases cannot keep a renewal waiting.",

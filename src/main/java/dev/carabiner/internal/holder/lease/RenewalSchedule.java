@@ -10,6 +10,8 @@ import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -258,6 +260,10 @@ public final class RenewalSchedule {
     /** One request for one or more leases. */
     private final class Request {
         private final List<Entry> entries;
+
+        /** Sets the timeouts. It need not be the first to expire. */
+        private final Entry shortest;
+
         private final long sentNanos = context.nanoTime();
         private final boolean counted;
 
@@ -268,13 +274,13 @@ public final class RenewalSchedule {
 
         Request(List<Entry> entries) {
             this.entries = entries;
+            this.shortest = Collections.min(entries, Comparator.comparingLong(entry -> entry.ttlMillis));
             this.counted = !entries.get(0).goesAlone();
             this.open = entries.size();
             // A slow member still works on a bulk request. Sooner than the next regular renewal, a
             // retry would multiply the load on an owner that is already behind.
-            Entry first = entries.get(0);
             Duration patience =
-                    entries.size() == 1 ? first.part(6, 20, 3_000) : first.part(RENEWALS_PER_TTL, 20, 8_000);
+                    entries.size() == 1 ? shortest.part(6, 20, 3_000) : shortest.part(RENEWALS_PER_TTL, 20, 8_000);
             this.retryTimer = context.after(patience, this::retry);
         }
 
@@ -289,8 +295,7 @@ public final class RenewalSchedule {
             }
             count(1);
             GrantId first = entries.get(0).grant;
-            Duration timeout = RenewalTimeout.forTtl(
-                    entries.stream().mapToLong(entry -> entry.ttlMillis).min().orElseThrow());
+            Duration timeout = RenewalTimeout.forTtl(shortest.ttlMillis);
             Future<RenewedAll> response = entries.size() == 1
                     ? link.renew(first.key(), first.token(), timeout)
                             .map(ttl -> new RenewedAll(List.of(new RenewedAll.Succeeded(ttl))))

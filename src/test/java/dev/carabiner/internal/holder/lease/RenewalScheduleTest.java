@@ -104,6 +104,22 @@ final class RenewalScheduleTest {
     }
 
     @Test
+    void lostResponseInBulk_isRetriedInTimeForTheShortestLease() {
+        delay = Duration.ofMinutes(1);
+        entries.get(0).renewed(time.nanoTime(), 20_000);
+        time.passMillis(16_000); // Its renewals get no response, so it is the first to expire.
+        entries.get(1).renewed(time.nanoTime(), 6_000);
+        entries.get(0).reconnected(0);
+        entries.get(1).reconnected(1);
+        time.passMillis(1_900);
+        int before = inFlight;
+
+        time.passMillis(200);
+
+        assertThat(inFlight - before).isEqualTo(2);
+    }
+
+    @Test
     void leasesThatHaveEnded_keepNoWindowOpen() {
         delay = Duration.ofMillis(1_500);
         entries.subList(0, 5_000).forEach(entry -> {
