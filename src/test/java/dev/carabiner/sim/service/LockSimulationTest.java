@@ -87,6 +87,14 @@ class LockSimulationTest {
                 .isEmpty();
     }
 
+    /** In this seed, the only voter shuts down while it is cut off, and takes the registers with it. */
+    @Test
+    void onlyVoterEndsOutOfReach_countsAsALossOfTheRegisters() {
+        SimulationTally tally = SimulationTally.of(SimulationTally.Kind.ANY, 15_460, 1);
+        assertThat(tally.failures()).isEmpty();
+        assertThat(tally.reached()).containsKey("a shutdown of the only voter while it is cut off");
+    }
+
     private static void tell(long seed) {
         LockSimulation simulation = new LockSimulation(seed);
         simulation.scheduler().readAlong(System.out::println);
