@@ -166,7 +166,8 @@ class StoredJournalIT {
     @ParameterizedTest
     @CsvSource({
         "0.3.0, 1886020740055041, 1886020893147138, 4acc095c8e6d4398376b8afc5e5baaf8272e83e448aed212f3076aac1d8c4267",
-        "0.4.0, 1886135665033217, 1886135785619458, c168b101531638b4a0eea27758ce5a67697624ba0a1a2b9a858aae670882883b"
+        "0.4.0, 1886135665033217, 1886135785619458, c168b101531638b4a0eea27758ce5a67697624ba0a1a2b9a858aae670882883b",
+        "0.5.0, 1886448626171905, 1886448757243906, 872aaa82fae309b57569eb8383555cfa5824a85c90287c8d917dbc41a29ef884"
     })
     void release_hasTheLeasesAndCountersOfItsCheckpointAndItsLog(
             String release, long early, long late, String sha256, @TempDir Path directory) throws Exception {
