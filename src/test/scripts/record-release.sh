@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Records the classes of a commit as format-N.jar in src/test/resources/releases. RollingUpgradeIT runs members from
-# these jars. Before a commit begins a new format, record the commit before it: src/test/scripts/record-release.sh HEAD
+# Records the classes of a commit as COMMIT.jar in src/test/resources/releases. Tests run members and clients from the
+# jars that ReleasedJar lists. Record each release: src/test/scripts/record-release.sh COMMIT
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
 target=$PWD/src/test/resources/releases
@@ -16,6 +16,6 @@ git worktree add --quiet --detach "$work/tree" "$commit"
   printf 'Implementation-Version: format-%s\nCommit: %s\n' "$format" "$commit" > "$work/manifest"
   # Equal contents give an equal jar.
   find target/classes -exec touch -d 2026-01-01T00:00:00Z {} +
-  jar --create --file "$target/format-$format.jar" --manifest "$work/manifest" -C target/classes .
+  jar --create --file "$target/$commit.jar" --manifest "$work/manifest" -C target/classes .
 )
 ls -l "$target"

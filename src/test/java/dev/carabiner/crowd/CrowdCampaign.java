@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  *   <li>{@code .cases=BURST,HELD_KILL}: names of {@link Case} (all)
  *   <li>{@code .rounds=N} (3)
  *   <li>{@code .jar=PATH}: the product ({@code target/carabiner.jar})
- *   <li>{@code .baseline=PATH}: the product that processor time is compared with ({@code format-4.jar})
+ *   <li>{@code .baseline=PATH}: the product that processor time is compared with ({@code 30ce912.jar})
  *   <li>{@code .jvm=FLAGS}: further flags for all processes
  *   <li>{@code .scale=0.05}: shrinks loads and rests, to try the campaign itself
  * </ul>

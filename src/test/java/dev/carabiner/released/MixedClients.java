@@ -12,6 +12,7 @@ import dev.carabiner.LeaseSet;
 import dev.carabiner.LockException;
 import dev.carabiner.LockOptions;
 import dev.carabiner.OperationFailure;
+import dev.carabiner.ReleasedJar;
 import dev.carabiner.client.BlockingClient;
 import dev.carabiner.client.CarabinerClient;
 import dev.carabiner.cluster.TestCluster;
@@ -75,7 +76,7 @@ public record MixedClients(Vertx vertx, String url) {
                 ChildProcess writer = ChildProcess.startRelease(jar, folder, environment, "lock", "old/job", "true")) {
             assertThat(locks.awaitExit(BOUND)).isZero();
             // Format 3 knows no minimum holds, and shows the lock as held.
-            String state = jar.endsWith("format-3.jar") ? "shared" : "kept";
+            String state = jar.equals(ReleasedJar.SNAPSHOT_49E6137.path()) ? "shared" : "kept";
             assertThat(locks.out())
                     .hasSize(2)
                     .last()

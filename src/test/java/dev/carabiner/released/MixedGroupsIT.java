@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.carabiner.Carabiner;
 import dev.carabiner.Entities;
 import dev.carabiner.Partitions;
+import dev.carabiner.ReleasedJar;
 import dev.carabiner.TestJvm;
 import dev.carabiner.client.JavaScript;
 import dev.carabiner.cluster.TestCluster;
@@ -28,14 +29,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
-/** Mixes this build with the jar and the JavaScript client of 0.4.0, in partitions and entities. */
+/** Mixes this build with the jar and the JavaScript client of a release, in partitions and entities. */
 final class MixedGroupsIT {
-    private static final Path RELEASE =
-            Path.of("src/test/resources/releases/format-7.jar").toAbsolutePath();
     private static final String CLIENT = "dev/carabiner/internal/gateway/http/dashboard/client.js";
 
     private final List<Integer> ports = List.copyOf(TestCluster.freePorts(3));
@@ -44,15 +44,16 @@ final class MixedGroupsIT {
     @TempDir
     private Path folder;
 
-    @Test
+    @ParameterizedTest
+    @MethodSource("dev.carabiner.ReleasedJar#ofLatestFormat")
     @Timeout(900)
-    void groupsAndEntities_ofBothReleases_staySafeAndBecomeEven() throws Exception {
+    void groupsAndEntities_ofBothReleases_staySafeAndBecomeEven(ReleasedJar release) throws Exception {
         Path markers = Files.createDirectory(folder.resolve("running"));
-        try (ChildProcess old = startOldMember(markers)) {
+        try (ChildProcess old = startOldMember(release, markers)) {
             old.awaitLine("ready"::equals, TestJvm.TIMEOUT);
             Carabiner member =
                     await(Carabiner.join(new VertxOptions(), CarabinerOptions.load(environment(1), Map.of())));
-            try (ChildProcess script = startOldScript(markers)) {
+            try (ChildProcess script = startOldScript(release, markers)) {
                 script.awaitLine("ready"::equals, TestCluster.TIMEOUT);
                 awaitOneCluster(member);
                 shareBesideAFailingParticipant(member, markers);
@@ -128,17 +129,17 @@ final class MixedGroupsIT {
                 .toList();
     }
 
-    private ChildProcess startOldMember(Path markers) {
-        List<String> words = TestJvm.java(RELEASE + File.pathSeparator + System.getProperty("java.class.path"));
+    private ChildProcess startOldMember(ReleasedJar release, Path markers) {
+        List<String> words = TestJvm.java(release.path() + File.pathSeparator + System.getProperty("java.class.path"));
         words.addAll(List.of(MixedMember.class.getName(), markers.toString()));
         ProcessBuilder command = new ProcessBuilder(words);
         command.environment().putAll(environment(0));
         return ChildProcess.start(folder, command);
     }
 
-    private ChildProcess startOldScript(Path markers) throws Exception {
+    private ChildProcess startOldScript(ReleasedJar release, Path markers) throws Exception {
         Path client = folder.resolve("client.mjs");
-        try (ZipFile jar = new ZipFile(RELEASE.toFile());
+        try (ZipFile jar = new ZipFile(release.path().toFile());
                 InputStream text = jar.getInputStream(jar.getEntry(CLIENT))) {
             Files.copy(text, client);
         }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.carabiner.Carabiner;
+import dev.carabiner.ReleasedJar;
 import dev.carabiner.TestAuthority;
 import dev.carabiner.TestJvm;
 import dev.carabiner.ThreeMembers;
@@ -166,7 +167,7 @@ final class RemoteModeIT {
     }
 
     @Test
-    void join_besideAnApplicationOfTheLastRelease_isRefusedInEitherOrder(@TempDir Path folder) throws Exception {
+    void join_besideAnApplicationWithoutRemoteMode_isRefusedInEitherOrder(@TempDir Path folder) throws Exception {
         try (PlainMembers members = new PlainMembers(2, Map.of())) {
             int oldPort = members.settings().nextPort();
             CarabinerOptions options = CarabinerOptions.defaults()
@@ -200,8 +201,7 @@ final class RemoteModeIT {
                 "CARABINER_CLUSTER_MESH_PORT", Integer.toString(meshPort),
                 "CARABINER_CLUSTER_PORT", "0",
                 "CARABINER_HTTP_PORT", "0");
-        return ChildProcess.startRelease(
-                Path.of("src/test/resources/releases/format-7.jar").toAbsolutePath(), folder, environment, "node");
+        return ChildProcess.startRelease(ReleasedJar.V0_4_0.path(), folder, environment, "node");
     }
 
     @Test

@@ -9,6 +9,7 @@ import static dev.carabiner.cluster.upgrade.RollingApplication.PARTITIONS;
 import static dev.carabiner.cluster.upgrade.RollingApplication.RUNNING;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.ReleasedJar;
 import dev.carabiner.StandingLease;
 import dev.carabiner.internal.cli.ChildProcess;
 import io.vertx.core.Vertx;
@@ -19,24 +20,25 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Rolls three members of the latest release, with data directories, to this build, back, and
- * forward again. Meanwhile a client takes locks, and the members run partitions, host entities and
- * send to them.
+ * Rolls three members of each release with the latest format, with data directories, to this build,
+ * back, and forward again. Meanwhile a client takes locks, and the members run partitions, host
+ * entities and send to them.
  */
 @ExtendWith(VertxExtension.class)
 final class RollCampaign {
-    private static final int RELEASED = 7;
-
     @TempDir
     private Path folder;
 
-    @Test
-    void release_withEntitiesAndPartitions_rollsThroughAndBack_withoutALossOrAFailure(Vertx vertx) throws Throwable {
+    @ParameterizedTest
+    @MethodSource("dev.carabiner.ReleasedJar#ofLatestFormat")
+    void release_withEntitiesAndPartitions_rollsThroughAndBack_withoutALossOrAFailure(ReleasedJar jar, Vertx vertx)
+            throws Throwable {
         Files.createDirectory(folder.resolve(RUNNING));
         for (String file : List.of(HANDLED, CONFIRMED, FAILED, FAULTS)) {
             Files.createFile(folder.resolve(file));
@@ -44,21 +46,21 @@ final class RollCampaign {
         try (RollingCluster cluster = new RollingCluster(vertx, folder)) {
             cluster.run(RollingApplication.class);
             cluster.giveDirectories(0, 1, 2);
-            StandingLease standing = cluster.form(3, RollingCluster.release(RELEASED));
+            StandingLease standing = cluster.form(3, RollingCluster.release(jar));
             awaitWork();
 
             cluster.whileAClientWorks(() -> {
                 cluster.preventSwitch();
-                cluster.roll(RollingCluster.THIS, RELEASED);
+                cluster.roll(RollingCluster.THIS, jar.format());
                 StandingLease written = StandingLease.acquire(cluster.member(1), "written");
                 awaitWork();
 
-                cluster.roll(RollingCluster.release(RELEASED), RELEASED);
+                cluster.roll(RollingCluster.release(jar), jar.format());
                 written.assertHeldAt(cluster.member(2));
                 awaitWork();
 
                 cluster.allowSwitch();
-                cluster.roll(RollingCluster.THIS, RELEASED);
+                cluster.roll(RollingCluster.THIS, jar.format());
                 cluster.awaitNewestFormat();
                 awaitWork();
             });

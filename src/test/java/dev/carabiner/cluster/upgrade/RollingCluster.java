@@ -7,6 +7,7 @@ import dev.carabiner.Lease;
 import dev.carabiner.LockOptions;
 import dev.carabiner.Locks;
 import dev.carabiner.Platform;
+import dev.carabiner.ReleasedJar;
 import dev.carabiner.StandingLease;
 import dev.carabiner.TestJvm;
 import dev.carabiner.client.CarabinerClient;
@@ -40,13 +41,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.function.Executable;
 
-/**
- * Member processes on loopback, each of which runs a release or this build. {@code
- * src/test/scripts/record-release.sh} records the jars of releases.
- */
+/** Member processes on loopback, each of which runs a release or this build. */
 final class RollingCluster implements AutoCloseable {
     static final Duration START_TIMEOUT = Duration.ofMinutes(3);
-    static final Path RELEASES = Path.of("src", "test", "resources", "releases");
     /** In place of the jar of a release: the classes of this build. */
     static final Optional<Path> THIS = Optional.empty();
 
@@ -77,9 +74,8 @@ final class RollingCluster implements AutoCloseable {
         this.folder = folder;
     }
 
-    /** Returns the jar of the latest release that has this format. */
-    static Optional<Path> release(int format) {
-        return Optional.of(RELEASES.resolve("format-" + format + ".jar"));
+    static Optional<Path> release(ReleasedJar jar) {
+        return Optional.of(jar.path());
     }
 
     /** Members that start from now on run this program instead of {@code node}, with the folder as its argument. */
@@ -154,15 +150,15 @@ final class RollingCluster implements AutoCloseable {
      * finds the leases. No old member is there to hold the format back, and the kill leaves the entries
      * in the journals.
      */
-    void assertAllRollBack(int format) throws InterruptedException {
+    void assertAllRollBack(ReleasedJar jar) throws InterruptedException {
         preventSwitch();
         restartAll(ChildProcess::terminate, THIS);
         StandingLease written = StandingLease.acquire(member(1), "written");
         StandingLease.acquire(member(1), "passed-on").assertSucceededAt(member(1));
-        assertThat(format()).isEqualTo(format);
+        assertThat(format()).isEqualTo(jar.format());
 
         allowSwitch();
-        restartAll(ChildProcess::close, release(format));
+        restartAll(ChildProcess::close, release(jar));
 
         HttpMember old = member(2);
         written.assertHeldAt(old);
@@ -277,9 +273,9 @@ final class RollingCluster implements AutoCloseable {
             environment.put("CARABINER_DATA_DIR", folder.resolve("node-" + i).toString());
         }
         if (program.isPresent()) {
-            List<String> words = TestJvm.java(jar.map(release -> release.toAbsolutePath() + File.pathSeparator)
-                            .orElse("")
-                    + System.getProperty("java.class.path"));
+            List<String> words = TestJvm.java(
+                    jar.map(release -> release + File.pathSeparator).orElse("")
+                            + System.getProperty("java.class.path"));
             words.addAll(List.of(program.get().getName(), folder.toString()));
             ProcessBuilder command = new ProcessBuilder(words);
             command.environment().putAll(environment);

@@ -4,6 +4,7 @@ import static dev.carabiner.cluster.upgrade.RollingCluster.THIS;
 import static dev.carabiner.cluster.upgrade.RollingCluster.release;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.ReleasedJar;
 import dev.carabiner.StandingLease;
 import dev.carabiner.client.CarabinerClient;
 import dev.carabiner.client.ClientOptions;
@@ -20,7 +21,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,16 +39,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @ExtendWith(VertxExtension.class)
 final class RollingUpgradeIT {
-    /** The format of the latest release, 0.4.0. */
-    private static final int RELEASED = 7;
-
-    /** The format of the latest outdated release. */
-    private static final int OUTDATED = Format.OLDEST - 1;
-
-    /** The jars of all releases but the first. */
-    private static final List<Path> JARS = IntStream.rangeClosed(3, RELEASED)
-            .mapToObj(format -> release(format).orElseThrow())
-            .toList();
+    private static final ReleasedJar OUTDATED = ReleasedJar.latestOf(Format.OLDEST - 1);
+    private static final List<Path> JARS =
+            Stream.of(ReleasedJar.values()).map(ReleasedJar::path).toList();
 
     @TempDir
     private Path folder;
@@ -67,27 +60,27 @@ final class RollingUpgradeIT {
 
     @Test
     void recordedJars_areThoseThatTheseTestsRun() throws IOException {
-        try (Stream<Path> recorded = Files.list(RollingCluster.RELEASES)) {
+        try (Stream<Path> recorded = Files.list(ReleasedJar.FOLDER)) {
             assertThat(recorded).containsExactlyInAnyOrderElementsOf(JARS);
         }
     }
 
-    static IntStream compatibleFormats() {
-        return IntStream.rangeClosed(Format.OLDEST, RELEASED);
+    static Stream<ReleasedJar> compatibleReleases() {
+        return Stream.of(ReleasedJar.values()).filter(jar -> jar.format() >= Format.OLDEST);
     }
 
     @ParameterizedTest
-    @MethodSource("compatibleFormats")
-    void release_withDirectories_rollsBackAndThrough_withoutALossOrAFailure(int format) throws Throwable {
+    @MethodSource("compatibleReleases")
+    void release_withDirectories_rollsBackAndThrough_withoutALossOrAFailure(ReleasedJar jar) throws Throwable {
         cluster.giveDirectories(0, 1, 2);
-        StandingLease standing = cluster.form(3, release(format));
+        StandingLease standing = cluster.form(3, release(jar));
         cluster.stopInTurn(ChildProcess::terminate);
 
-        cluster.assertAllRollBack(format);
+        cluster.assertAllRollBack(jar);
         cluster.whileAClientWorks(() -> {
             cluster.replace(0, THIS);
-            cluster.replace(0, release(format));
-            cluster.roll(THIS, format);
+            cluster.replace(0, release(jar));
+            cluster.roll(THIS, jar.format());
             cluster.awaitNewestFormat();
         });
 
@@ -97,19 +90,19 @@ final class RollingUpgradeIT {
     /** Three rolls take long, so this runs only the release whose upgrade ends with a switch of the format. */
     @Test
     void release_withoutDirectories_rollsThroughAndBack_andGetsThem_withoutALossOrAFailure() throws Throwable {
-        int format = Format.OLDEST;
-        StandingLease standing = cluster.form(3, release(format));
+        ReleasedJar jar = ReleasedJar.latestOf(Format.OLDEST);
+        StandingLease standing = cluster.form(3, release(jar));
 
         cluster.whileAClientWorks(() -> {
             cluster.preventSwitch();
-            cluster.roll(THIS, format);
+            cluster.roll(THIS, jar.format());
             StandingLease written = StandingLease.acquire(cluster.member(1), "written");
-            cluster.roll(release(format), format);
+            cluster.roll(release(jar), jar.format());
             written.assertHeldAt(cluster.member(2));
 
             cluster.allowSwitch();
             cluster.giveDirectories(0, 1, 2);
-            cluster.roll(THIS, format);
+            cluster.roll(THIS, jar.format());
             cluster.awaitNewestFormat();
         });
         cluster.restartAll(ChildProcess::close, THIS);
@@ -131,9 +124,9 @@ final class RollingUpgradeIT {
     }
 
     @Test
-    void counters_besideMembersOfFormat7_workThroughANewMember_andFailWithTheReasonAtAnOldOne(Vertx vertx)
+    void counters_besideMembersOf040_workThroughANewMember_andFailWithTheReasonAtAnOldOne(Vertx vertx)
             throws Exception {
-        StandingLease unused = cluster.form(3, release(7));
+        StandingLease unused = cluster.form(3, release(ReleasedJar.V0_4_0));
         cluster.replace(0, THIS);
         JsonObject args = JsonObject.of("counter", "mixed", "delta", 1);
         CarabinerClient ofNew = TestCluster.await(CarabinerClient.connect(vertx, ClientOptions.of(cluster.url(0))));
@@ -150,7 +143,7 @@ final class RollingUpgradeIT {
 
     @Test
     void member_ofFormat3_servesTheClientsOfThisBuild(Vertx vertx) throws Exception {
-        StandingLease standing = cluster.form(1, release(3));
+        StandingLease standing = cluster.form(1, release(ReleasedJar.SNAPSHOT_49E6137));
 
         new MixedClients(vertx, cluster.url(0)).assertOldMemberServesNewClients();
 

@@ -2,6 +2,7 @@ package dev.carabiner.internal.cli;
 
 import dev.carabiner.ConsumerProcess;
 import dev.carabiner.Platform;
+import dev.carabiner.ReleasedJar;
 import dev.carabiner.TestJvm;
 import dev.carabiner.build.StartTimeout;
 import dev.carabiner.cluster.TestCluster;
@@ -70,7 +71,8 @@ public final class ChildProcess implements AutoCloseable {
 
     /** Starts a command of another release, with the Vert.x that it had and the other libraries of this one. */
     public static ChildProcess startRelease(Path jar, Path directory, Map<String, String> environment, String... args) {
-        List<String> older = jar.endsWith("format-3.jar") ? ConsumerProcess.libraries("vertx-5-1") : List.of();
+        List<String> older =
+                jar.equals(ReleasedJar.SNAPSHOT_49E6137.path()) ? ConsumerProcess.libraries("vertx-5-1") : List.of();
         String ours = Stream.concat(
                         older.stream().filter(library -> Path.of(library)
                                 .getFileName()
