@@ -109,6 +109,11 @@ public final class ConsumerProcess implements AutoCloseable {
         }
     }
 
+    /** The compiled tests of a module, for its class path. */
+    public static String testClasses(String module) {
+        return BUILT.resolve(module).resolve("target/test-classes").toString();
+    }
+
     /** Waits until the application has written a line that contains this, and returns it. */
     @CanIgnoreReturnValue
     public MatchResult await(Pattern wanted) {

@@ -57,7 +57,8 @@ final class DeclaredDependenciesTest {
 
         assertThat(found(SAMPLE, page))
                 .containsExactlyElementsOf(Stream.of(
-                                code(CONSUMERS.resolve("with-lock"), "Billing", "BillingMockTest", "BillingNodeTest"),
+                                code(CONSUMERS.resolve("with-lock"), "Order", "OrderRepository", "Billing"),
+                                codeIn(CONSUMERS.resolve("with-lock/src/test"), "BillingMockTest", "BillingNodeTest"),
                                 code(CONSUMERS.resolve("spring"), "Jobs", "Registry"),
                                 code(CONSUMERS.resolve("webflux"), "Orders"))
                         .flatMap(samples -> samples)
@@ -87,9 +88,13 @@ final class DeclaredDependenciesTest {
     }
 
     private static Stream<String> code(Path application, String... types) {
+        return codeIn(application.resolve("src/main"), types);
+    }
+
+    private static Stream<String> codeIn(Path sources, String... types) {
         return Stream.of(types)
-                .flatMap(type -> found(
-                        Pattern.compile("(?s)import .*"), application.resolve("src/main/java/app/" + type + ".java")));
+                .flatMap(
+                        type -> found(Pattern.compile("(?s)import .*"), sources.resolve("java/app/" + type + ".java")));
     }
 
     /** What matches in a file, without white space. */

@@ -4,20 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.ConsumerProcess;
 import dev.carabiner.SharedMembers;
-import dev.carabiner.TestAuthority;
 import dev.carabiner.ThreeMembers;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.examples.Postgres;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import io.vertx.sqlclient.Pool;
+import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +32,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class WithLockIT {
     /** The orders, named after the point at which their holder is frozen. */
     private static final List<String> PAUSES = List.of("before-update", "before-commit", "after-commit");
+
+    /** The libraries whose versions differ between Boot 3.5 and 4. Spring Retry has one for both. */
+    private static final Predicate<String> OF_SPRING_BOOT = Pattern.compile(
+                    "\\W(springframework(?!.retry)|hibernate|jboss|jakarta|commons-logging)\\W")
+            .asPredicate();
 
     @TempDir
     private Path folder;
@@ -44,6 +52,7 @@ final class WithLockIT {
         database = Postgres.connect(vertx, postgres.port);
         var unused = rows("""
                 CREATE TABLE ledger (id text);
+                CREATE TABLE cached (id text PRIMARY KEY, total bigint);
                 CREATE TABLE orders (id text PRIMARY KEY, total bigint DEFAULT 0, token bigint DEFAULT 0);
                 INSERT INTO orders VALUES ('1'), ('2'), ('before-update'), ('before-commit'), ('after-commit');
                 """);
@@ -59,25 +68,36 @@ final class WithLockIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"with-lock", "with-lock-3"})
-    void testsOfTheApplication_pass(String module) throws IOException {
-        TestAuthority.Leaf own = TestAuthority.named("ca").leaf("client");
-        Files.writeString(folder.resolve("own.pem"), own.certificate());
-        Files.writeString(folder.resolve("own.key"), own.key());
+    void testsOfTheApplication_pass(String module) {
+        assertThat(passedTests(
+                        module,
+                        ConsumerProcess.libraries(module).stream(),
+                        "app",
+                        "test.node=" + member,
+                        "carabiner.client.members=" + member,
+                        "spring.datasource.url=" + jdbcUrl()))
+                .isEqualTo(3);
+    }
 
-        try (ConsumerProcess tests = ConsumerProcess.start(
-                folder, module, module, "checks.RunTests", member, jdbcUrl(), folder.toString())) {
-            assertThat(tests.await(Pattern.compile("tests passed: (.*)")).group(1))
-                    .as(tests.text())
-                    .matches("\\d\\d+, failed: 0");
-        }
+    /** The build itself runs them on Boot 3.5. */
+    @Test
+    void testsOfTheSpringPackage_passOnBoot4() {
+        Stream<String> own = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1));
+        Stream<String> jars = Stream.concat(
+                ConsumerProcess.libraries("with-lock").stream().filter(OF_SPRING_BOOT),
+                own.filter(OF_SPRING_BOOT.negate()));
+        String ports = "carabiner.fork=" + System.getProperty("carabiner.fork", "1");
+
+        assertThat(passedTests("with-lock", jars, "dev.carabiner.spring", ports))
+                .isGreaterThan(40);
     }
 
     @ParameterizedTest
     @CsvSource({"with-lock, with-lock-3", "with-lock-3, with-lock"})
     void frozenHolder_writesNothingAfterItsRival_andWarnsOfWorkThatOutlastsSigterm(String holding, String competing)
             throws Exception {
-        try (ConsumerProcess holder = application(holding);
-                ConsumerProcess rival = application(competing)) {
+        try (ConsumerProcess holder = application(holding, "--console=on");
+                ConsumerProcess rival = application(competing, "--console=on")) {
             rival.await(Pattern.compile("Started Application"));
             for (String order : PAUSES) {
                 holder.tell("hold " + order);
@@ -106,15 +126,28 @@ final class WithLockIT {
         }
     }
 
-    private ConsumerProcess application(String module) {
+    private int passedTests(String module, Stream<String> jars, String... args) {
+        List<String> classPath = Stream.concat(Stream.of(ConsumerProcess.testClasses(module)), jars)
+                .toList();
+        try (ConsumerProcess tests = ConsumerProcess.start(folder, module, classPath, "app.RunTests", args)) {
+            MatchResult summary = tests.await(Pattern.compile("tests passed: (\\d+), failed: (\\d+)"));
+            assertThat(summary.group(2)).as(tests.text()).isEqualTo("0");
+            return Integer.parseInt(summary.group(1));
+        }
+    }
+
+    private ConsumerProcess application(String module, String... settings) {
+        Stream<String> common = Stream.of(
+                "--server.address=127.0.0.1",
+                "--server.port=0",
+                "--carabiner.client.members=" + member,
+                "--spring.datasource.url=" + jdbcUrl());
         return ConsumerProcess.start(
                 folder,
                 module,
                 module,
                 "app.Application",
-                "--console=on",
-                "--carabiner.client.members=" + member,
-                "--spring.datasource.url=" + jdbcUrl());
+                Stream.concat(common, Stream.of(settings)).toArray(String[]::new));
     }
 
     private String jdbcUrl() {

@@ -13,9 +13,11 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 @Component
 public class Pausing {
     private final JdbcClient database;
+    private final OrderRepository orders;
 
-    Pausing(JdbcClient database) {
+    Pausing(JdbcClient database, OrderRepository orders) {
         this.database = database;
+        this.orders = orders;
     }
 
     @WithLock(value = "orders/#{#id}", waitFor = "2m", ttl = "6s")
@@ -25,7 +27,7 @@ public class Pausing {
         switch (id) {
             case "before-update" -> {
                 pause(id);
-                new Billing(database).bill(id, 1); // Without a proxy, so that only the token can stop it.
+                new Billing(orders).bill(id, 1); // Without a proxy, so that only the token can stop it.
             }
             case "after-commit" -> TransactionSynchronizationManager.registerSynchronization(
                     new TransactionSynchronization() {
@@ -39,8 +41,9 @@ public class Pausing {
     }
 
     @WithLock(value = "orders/#{#id}", waitFor = "2m")
+    @Transactional
     public void compete(String id) {
-        new Billing(database).bill(id, 100);
+        new Billing(orders).bill(id, 100);
     }
 
     private static void pause(String id) {

@@ -1,12 +1,10 @@
-package checks;
+package dev.carabiner.spring;
 
-import static checks.Contexts.WITHOUT_CLIENT;
+import static dev.carabiner.spring.Contexts.WITHOUT_CLIENT;
+import static dev.carabiner.spring.Contexts.WITH_MOCK;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.mockito.Mockito.mock;
 
-import dev.carabiner.BlockingLocks;
-import dev.carabiner.spring.WithLock;
 import jakarta.annotation.PostConstruct;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -19,7 +17,6 @@ import org.springframework.aop.framework.autoproxy.AbstractAutoProxyCreator;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.config.BeanPostProcessor;
-import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.core.Ordered;
 import org.springframework.retry.annotation.EnableRetry;
 import org.springframework.retry.annotation.Retryable;
@@ -29,9 +26,7 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.event.TransactionalEventListener;
 
 /** No annotated method runs unlocked in silence. */
-class StartTest {
-    private final ApplicationContextRunner withMock = WITHOUT_CLIENT.withBean(BlockingLocks.class, () -> mock(BlockingLocks.class));
-
+final class StartTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             Private       | private
@@ -50,47 +45,56 @@ class StartTest {
     void methodThatCannotWork_failsTheStart_evenOfALazyBean(String name, String reason) throws Exception {
         Class<?> type = Class.forName(StartTest.class.getName() + "$" + name);
         for (boolean lazy : List.of(false, true)) {
-            withMock.withBean(type, null, bean -> bean.setLazyInit(lazy))
+            WITH_MOCK
+                    .withBean(type, null, bean -> bean.setLazyInit(lazy))
                     .run(context -> assertThat(context).getFailure().hasMessageContainingAll(name + ".run: ", reason));
         }
     }
 
     @Test
     void noClient_failsTheStart() {
-        WITHOUT_CLIENT.withBean(Plain.class).run(context -> assertThat(context).getFailure().hasMessageContaining("no client"));
+        WITHOUT_CLIENT
+                .withBean(Plain.class)
+                .run(context -> assertThat(context).getFailure().hasMessageContaining("no client"));
     }
 
     @Test
     void retryInsideTheTransaction_failsTheStart() {
-        withMock.withUserConfiguration(WrongOrder.class).withBean(Plain.class)
-                .run(context -> assertThat(context).getFailure().hasMessageContaining("runs inside the transaction"));
+        WITH_MOCK.withUserConfiguration(WrongOrder.class).withBean(Plain.class).run(context -> assertThat(context)
+                .getFailure()
+                .hasMessageContaining("runs inside the transaction"));
     }
 
     @Test
     void beanThatIsCreatedBeforeTheProxies_failsTheStart() {
-        withMock.withBean("plain", Plain.class).withBean(Early.class, Early::new, bean -> bean.setDependsOn("plain"))
+        WITH_MOCK
+                .withBean("plain", Plain.class)
+                .withBean(Early.class, Early::new, bean -> bean.setDependsOn("plain"))
                 .run(context -> assertThat(context).getFailure().hasStackTraceContaining("too early"));
     }
 
     @Test
     void call_withAnUnstubbedMock_namesTheStub_alsoThroughACircularReference() {
-        withMock.withAllowCircularReferences(true).withBean(Circular.class)
-                .run(context -> assertThatThrownBy(context.getBean(Circular.class)::runOnSelf)
-                        .hasMessageStartingWith("BlockingLocks.asLock(name, options): null"));
+        WITH_MOCK.withAllowCircularReferences(true).withBean(Circular.class).run(context -> assertThatThrownBy(
+                        context.getBean(Circular.class)::runOnSelf)
+                .hasMessageStartingWith("BlockingLocks.asLock(name, options): null"));
     }
 
     @Test
     void methodThatSpringCallsWithoutItsProxy_failsTheStart() {
-        withMock.withBean(Plain.class, Plain::new, bean -> bean.setInitMethodName("run"))
+        WITH_MOCK
+                .withBean(Plain.class, Plain::new, bean -> bean.setInitMethodName("run"))
                 .run(context -> assertThat(context).getFailure().hasMessageContaining("lifecycle callback"));
-        withMock.withAllowCircularReferences(true).withBean(CircularJob.class)
-                .run(context -> assertThat(context).getFailure().hasStackTraceContaining("@Scheduled in a bean with a circular"));
+        WITH_MOCK.withAllowCircularReferences(true).withBean(CircularJob.class).run(context -> assertThat(context)
+                .getFailure()
+                .hasStackTraceContaining("@Scheduled in a bean with a circular"));
     }
 
     @Test
     void applicationWithoutTheAnnotation_getsNoProxy() {
-        WITHOUT_CLIENT.run(context -> assertThat(context.getBeansOfType(Object.class).values())
-                .noneMatch(bean -> AopUtils.isAopProxy(bean) || bean instanceof AbstractAutoProxyCreator));
+        WITHOUT_CLIENT.run(
+                context -> assertThat(context.getBeansOfType(Object.class).values())
+                        .noneMatch(bean -> AopUtils.isAopProxy(bean) || bean instanceof AbstractAutoProxyCreator));
     }
 
     @EnableRetry
@@ -133,6 +137,7 @@ class StartTest {
     }
 
     static class Private {
+        @SuppressWarnings("UnusedMethod")
         @WithLock(value = "a", waitFor = "0s")
         private void run() {}
     }
@@ -161,14 +166,14 @@ class StartTest {
     static class Publishing {
         @WithLock(value = "a", waitFor = "0s")
         Flow.Publisher<String> run() {
-            return null;
+            return subscriber -> {};
         }
     }
 
     static class Deferring {
         @WithLock(value = "a", waitFor = "0s")
         CompletableFuture<String> run() {
-            return null;
+            return new CompletableFuture<>();
         }
     }
 

@@ -1,27 +1,28 @@
-package checks;
+package dev.carabiner.spring;
 
+import static dev.carabiner.BlockingCall.assertFails;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.carabiner.BlockingLease;
 import dev.carabiner.BlockingLocks;
 import dev.carabiner.LeasedLock;
-import dev.carabiner.LockException;
-import dev.carabiner.spring.CurrentLease;
-import dev.carabiner.spring.WithLock;
+import dev.carabiner.SharedMembers;
+import dev.carabiner.ThreeMembers;
+import dev.carabiner.cluster.TestCluster;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.test.context.SpringBootTest;
-import org.springframework.jdbc.core.simple.JdbcClient;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.retry.annotation.EnableRetry;
 import org.springframework.retry.annotation.Retryable;
 import org.springframework.scheduling.annotation.Async;
@@ -35,23 +36,29 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Annotated calls against a real member and a real database. */
-@SpringBootTest(classes = {CallsTest.Features.class, CallsTest.Locked.class})
-class CallsTest {
-    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+@SuppressWarnings("try") // Some locks are only held, and never referenced.
+@Tag("core")
+@ExtendWith(SharedMembers.class)
+final class CallsIT {
+    private static AnnotationConfigApplicationContext context;
 
-    @Autowired
-    Locked locked;
+    private final Locked locked = context.getBean(Locked.class);
+    private final BlockingLocks locks = context.getBean(BlockingLocks.class);
+    private final TransactionTemplate transactions = context.getBean(TransactionTemplate.class);
 
-    @Autowired
-    BlockingLocks locks;
+    @BeforeAll
+    static void start(ThreeMembers members) {
+        context = Contexts.start(members, Features.class, Database.class, Locked.class);
+    }
 
-    @Autowired
-    TransactionTemplate transactions;
+    @AfterAll
+    static void stop() {
+        context.close();
+    }
 
     @EnableAsync
     @EnableRetry
     @EnableMethodSecurity
-    @EnableAutoConfiguration
     static class Features {}
 
     static class Locked {
@@ -92,11 +99,6 @@ class CallsTest {
         }
     }
 
-    private static void assertFailsWith(String code, Runnable call) {
-        assertThatThrownBy(call::run)
-                .isInstanceOfSatisfying(LockException.class, failure -> assertThat(failure.code()).isEqualTo(code));
-    }
-
     private static Object lose() {
         CurrentLease.get().close();
         return "result";
@@ -105,8 +107,8 @@ class CallsTest {
     @Test
     void lockOfAnother_givesHeldOrTimeout_butSecurityComesFirst() throws Exception {
         try (BlockingLease rival = locks.acquire("calls/taken")) {
-            assertFailsWith("held", () -> locked.atOnce("taken"));
-            assertFailsWith("timeout", () -> locked.briefly("taken"));
+            assertFails("held", () -> locked.atOnce("taken"));
+            assertFails("timeout", () -> locked.briefly("taken"));
             assertThatThrownBy(() -> locked.secured("taken")).isInstanceOf(AuthenticationException.class);
         }
     }
@@ -115,16 +117,17 @@ class CallsTest {
     void interrupt_givesUnavailable_andStaysSet() {
         Thread.currentThread().interrupt();
 
-        assertFailsWith("unavailable", () -> locked.briefly("interrupted"));
+        assertFails("unavailable", () -> locked.briefly("interrupted"));
         assertThat(Thread.interrupted()).isTrue();
     }
 
     @Test
     void loss_givesLost_butMasksNoException() {
-        assertFailsWith("lost", () -> locked.plain("lost", CallsTest::lose));
+        assertFails("lost", () -> locked.plain("lost", CallsIT::lose));
         assertThatThrownBy(() -> locked.plain("lost", () -> {
-            throw new ArithmeticException(lose().toString());
-        })).isInstanceOf(ArithmeticException.class);
+                    throw new ArithmeticException(lose().toString());
+                }))
+                .isInstanceOf(ArithmeticException.class);
         assertThatThrownBy(locked::loseAndThrow).isInstanceOf(IOException.class);
     }
 
@@ -142,13 +145,20 @@ class CallsTest {
     }
 
     @Test
-    void loss_rollsBackATransactionThatTheMethodBeginsItself(@Autowired JdbcClient database) {
-        assertFailsWith("lost", () -> locked.plain("inner", () -> transactions.execute(open -> {
-            database.sql("INSERT INTO ledger VALUES ('inner')").update();
-            return lose();
-        })));
+    void loss_rollsBackATransactionThatTheMethodBeginsItself() {
+        Database.Rows rows = context.getBean(Database.Rows.class);
+        String id = rows.open();
 
-        assertThat(database.sql("SELECT id FROM ledger").query(String.class).list()).isEmpty();
+        assertFails(
+                "lost",
+                () -> locked.plain(
+                        "inner",
+                        () -> transactions.execute(open -> {
+                            rows.add(id, 1);
+                            return lose();
+                        })));
+
+        assertThat(rows.balance(id)).isZero();
     }
 
     @Test
@@ -163,8 +173,11 @@ class CallsTest {
 
     @Test
     void currentLease_isTheInnermost() {
-        List<String> names = locked.plain("outer", () ->
-                List.of(locked.plain("nested", CurrentLease::get).lock(), CurrentLease.get().lock()));
+        List<String> names = locked.plain(
+                "outer",
+                () -> List.of(
+                        locked.plain("nested", CurrentLease::get).lock(),
+                        CurrentLease.get().lock()));
 
         assertThat(names).containsExactly("calls/nested", "calls/outer");
         assertThatThrownBy(CurrentLease::get).hasMessageContaining("no lease");
@@ -183,13 +196,17 @@ class CallsTest {
 
     @Test
     void callersTransaction_withTheProperty_isPermitted() {
-        Contexts.WITHOUT_CLIENT.withPropertyValues("carabiner.with-lock.allow-in-transaction=true")
+        Contexts.WITHOUT_CLIENT
+                .withPropertyValues("carabiner.with-lock.allow-in-transaction=true")
                 .withBean(BlockingLocks.class, () -> locks)
                 .withBean(Locked.class)
-                .run(context -> transactions.executeWithoutResult(open ->
-                        assertThat(context.getBean(Locked.class).plain("test", () -> "ran")).isEqualTo("ran")));
+                .run(context -> transactions.executeWithoutResult(
+                        open -> assertThat(context.getBean(Locked.class).plain("test", () -> "ran"))
+                                .isEqualTo("ran")));
 
-        assertThat(locked.plain("test", () -> "still open")).as("the locks, after that context").isEqualTo("still open");
+        assertThat(locked.plain("test", () -> "still open"))
+                .as("the locks, after that context")
+                .isEqualTo("still open");
     }
 
     @Test
@@ -219,6 +236,6 @@ class CallsTest {
             held = locked.later("later");
         }
 
-        assertThat(held).succeedsWithin(TIMEOUT).isEqualTo(true);
+        assertThat(held).succeedsWithin(TestCluster.TIMEOUT).isEqualTo(true);
     }
 }

@@ -1,4 +1,4 @@
-package checks;
+package app;
 
 import java.io.PrintWriter;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
@@ -7,16 +7,15 @@ import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
-/** Runs all tests of this module. Its arguments are the URLs of a member and of a database, and a folder with PEM files. */
+/** Runs the tests of the package in its first argument. The other arguments set system properties, as {@code NAME=VALUE}. */
 public class RunTests {
     public static void main(String[] args) {
-        System.setProperty("test.node", args[0]);
-        System.setProperty("carabiner.client.members", args[0]);
-        System.setProperty("spring.datasource.url", args[1]);
-        System.setProperty("test.files", args[2]);
+        for (int i = 1; i < args.length; i++) {
+            String[] property = args[i].split("=", 2);
+            System.setProperty(property[0], property[1]);
+        }
         SummaryGeneratingListener listener = new SummaryGeneratingListener();
-        var request = LauncherDiscoveryRequestBuilder.request()
-                .selectors(DiscoverySelectors.selectPackage("app"), DiscoverySelectors.selectPackage("checks"));
+        var request = LauncherDiscoveryRequestBuilder.request().selectors(DiscoverySelectors.selectPackage(args[0]));
         LauncherFactory.create().execute(request.build(), listener);
         TestExecutionSummary summary = listener.getSummary();
         summary.printFailuresTo(new PrintWriter(System.out), 6);
