@@ -42,12 +42,12 @@ public final class CarabinerLocksAutoConfiguration {
 
     @Bean
     static WithLockCheck carabinerWithLockCheck(ConfigurableListableBeanFactory beans, Environment environment) {
-        return new WithLockCheck(beans, environment);
+        return new WithLockCheck(beans, new Placeholders(beans, environment));
     }
 
     @Bean
     static WithLockAdvice carabinerWithLockAdvice(WithLockCheck check, Environment environment) {
-        return new WithLockAdvice(check::locks, environment);
+        return new WithLockAdvice(new LockInterceptor(check::locks, check.placeholders(), environment), environment);
     }
 
     @Configuration(proxyBeanMethods = false)

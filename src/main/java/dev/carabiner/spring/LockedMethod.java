@@ -23,7 +23,6 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.annotation.MergedAnnotations;
-import org.springframework.core.env.Environment;
 import org.springframework.expression.ExpressionException;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.util.Assert;
@@ -53,17 +52,17 @@ record LockedMethod(NameTemplate name, LockOptions options) {
     }
 
     /** @throws IllegalStateException if the annotation cannot work on this method of this type */
-    static LockedMethod of(Method method, Class<?> type, Environment environment) {
+    static LockedMethod of(Method method, Class<?> type, Placeholders placeholders) {
         MergedAnnotation<WithLock> annotation = MergedAnnotations.from(
                         method, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY)
                 .get(WithLock.class);
-        UnaryOperator<String> attribute = name -> environment.resolveRequiredPlaceholders(annotation.getString(name));
+        UnaryOperator<String> attribute = name -> placeholders.resolve(annotation.getString(name));
         try {
             requireProxyable(method, type);
             requireBlocking(method, type);
             return new LockedMethod(
                     new NameTemplate(
-                            attribute.apply("value"),
+                            placeholders.resolveName(annotation.getString("value"), method),
                             annotation.getSource() instanceof Method declaring ? declaring : method),
                     LockOptions.defaults()
                             .waitingFor(duration("waitFor", attribute))

@@ -21,6 +21,10 @@ final class Contexts {
 
     private Contexts() {}
 
+    static ApplicationContextRunner with(ThreeMembers members) {
+        return WITHOUT_CLIENT.withBean(BlockingLocks.class, members.member(0).locks()::blocking);
+    }
+
     /** Starts a context that several tests share, with a client of these members. */
     static AnnotationConfigApplicationContext start(ThreeMembers members, Class<?>... beans) {
         AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.util.ClassUtils;
 
@@ -123,6 +124,34 @@ final class NameTemplateTest {
     void identityThatTheExpressionTurnsIntoText_isRefused() {
         assertThatThrownBy(() -> fill("#{#thing.toString()}", new Key(new Plain())))
                 .hasMessageContaining("the same in all processes");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "T(Math).abs(#thing)",
+                "@keys.of(#thing)",
+                "new String(#thing)",
+                "#key(#thing)",
+                "#thing = 1",
+                "T(Math).abs(#thing) ?: 0"
+            })
+    void expressionThatCanNeverWork_isRefusedBeforeAnyCall(String expression) {
+        assertThatThrownBy(() -> new NameTemplate("a/#{" + expression + "}", METHOD))
+                .hasMessageContainingAll(expression, "pass it as an argument");
+    }
+
+    @Test
+    void branchThatIsNeverTaken_staysAllowed() {
+        assertThat(fill("#{#thing ?: T(java.util.UUID).randomUUID()}", "a")).isEqualTo("a");
+    }
+
+    /** The JDK is compiled without that flag. */
+    @Test
+    void nameOfAParameter_thatTheCompilerDropped_namesTheFlag() {
+        Method method = ClassUtils.getMethod(Comparable.class, "compareTo", Object.class);
+
+        assertThatThrownBy(() -> new NameTemplate("#{#other}", method)).hasMessageContainingAll("[#p0]", "-parameters");
     }
 
     private static String fill(String template, Object thing) {
