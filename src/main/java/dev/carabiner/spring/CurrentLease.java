@@ -8,6 +8,8 @@ public final class CurrentLease {
 
     /**
      * Returns the lease of the innermost annotated method that this thread runs. Do not close it.
+     * If the method has several locks, it is the lease of its own {@link WithLock}, or else that of
+     * its first composed annotation.
      *
      * @throws IllegalStateException if there is none, as after a call on {@code this}
      */

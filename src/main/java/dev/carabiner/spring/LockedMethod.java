@@ -1,11 +1,13 @@
 package dev.carabiner.spring;
 
 import dev.carabiner.LockOptions;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -13,6 +15,7 @@ import java.util.concurrent.Flow;
 import java.util.concurrent.Future;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.boot.convert.DurationStyle;
@@ -29,8 +32,12 @@ import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
-/** What the annotation of a method says. */
-record LockedMethod(NameTemplate name, LockOptions options) {
+/**
+ * What the annotations of a method say.
+ *
+ * @param locks at least one. That of a direct annotation comes first, then the others as written
+ */
+record LockedMethod(List<Lock> locks) {
     static final String LIFECYCLE_CALLBACK =
             "a lifecycle callback, which Spring calls without a proxy (expected: a method that other beans call)";
 
@@ -38,35 +45,47 @@ record LockedMethod(NameTemplate name, LockOptions options) {
     private static final Set<String> DEFERRED_RESULTS =
             Set.of("Future", "CompletionStage", "DeferredResult", "WebAsyncTask");
 
+    /** What one annotation says. */
+    record Lock(NameTemplate name, LockOptions options) {}
+
     /** Returns the annotated methods of a type, including those that inherit the annotation. */
     static List<Method> allOf(Class<?> type) {
         if (!AnnotationUtils.isCandidateClass(type, WithLock.class)) {
             return List.of();
         }
         try {
-            return List.copyOf(MethodIntrospector.selectMethods(type, (ReflectionUtils.MethodFilter)
-                    method -> AnnotatedElementUtils.hasAnnotation(method, WithLock.class)));
+            return List.copyOf(
+                    MethodIntrospector.selectMethods(type, (ReflectionUtils.MethodFilter) LockedMethod::isAnnotated));
         } catch (IllegalStateException missingClass) {
             return List.of(); // Spring can find no annotation on such a type, which a lazy bean of a library may have.
         }
     }
 
-    /** @throws IllegalStateException if the annotation cannot work on this method of this type */
+    /** Whether the method or its class has the annotation: directly, through another one, or by inheritance. */
+    static boolean isAnnotated(AnnotatedElement element) {
+        return annotationsOf(element).isPresent(WithLock.class);
+    }
+
+    /** Returns the method that has the annotations for a call on this type, if any has. */
+    static Optional<Method> declaration(Method called, Class<?> type) {
+        // The class behind a repository does not implement the interface that has the annotation.
+        return Stream.of(AopUtils.getMostSpecificMethod(called, type), called)
+                .distinct()
+                .filter(LockedMethod::isAnnotated)
+                .findFirst();
+    }
+
+    /** @throws IllegalStateException if an annotation cannot work on this method of this type */
     static LockedMethod of(Method method, Class<?> type, Placeholders placeholders) {
-        MergedAnnotation<WithLock> annotation = MergedAnnotations.from(
-                        method, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY)
-                .get(WithLock.class);
-        UnaryOperator<String> attribute = name -> placeholders.resolve(annotation.getString(name));
+        List<MergedAnnotation<WithLock>> all =
+                annotationsOf(method).stream(WithLock.class).toList();
         try {
             requireProxyable(method, type);
             requireBlocking(method, type);
-            return new LockedMethod(
-                    new NameTemplate(
-                            placeholders.resolveName(annotation.getString("value"), method),
-                            annotation.getSource() instanceof Method declaring ? declaring : method),
-                    LockOptions.defaults()
-                            .waitingFor(duration("waitFor", attribute))
-                            .withTtl(duration("ttl", attribute)));
+            return new LockedMethod(all.stream()
+                    .filter(annotation -> all.stream().noneMatch(other -> overrides(other, annotation)))
+                    .map(annotation -> lock(annotation, placeholders))
+                    .toList());
         } catch (IllegalArgumentException | ExpressionException unusable) {
             throw new IllegalStateException(describe(method) + ": " + unusable.getMessage(), unusable);
         }
@@ -78,11 +97,35 @@ record LockedMethod(NameTemplate name, LockOptions options) {
 
     /** Finds an annotation by a pattern for its simple name, because the application may lack its library. */
     static Optional<String> annotation(Method method, String pattern) {
-        return MergedAnnotations.from(method, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY).stream()
+        return annotationsOf(method).stream()
                 .map(found -> found.getType().getSimpleName())
                 .filter(name -> name.matches(pattern))
                 .findFirst()
                 .map("@"::concat);
+    }
+
+    private static MergedAnnotations annotationsOf(AnnotatedElement element) {
+        return MergedAnnotations.from(element, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY);
+    }
+
+    private static boolean overrides(MergedAnnotation<WithLock> one, MergedAnnotation<WithLock> other) {
+        Class<?> subtype = source(one).getDeclaringClass();
+        Class<?> supertype = source(other).getDeclaringClass();
+        return subtype != supertype && supertype.isAssignableFrom(subtype);
+    }
+
+    private static Method source(MergedAnnotation<WithLock> annotation) {
+        return (Method) Objects.requireNonNull(annotation.getSource());
+    }
+
+    private static Lock lock(MergedAnnotation<WithLock> annotation, Placeholders placeholders) {
+        Method method = source(annotation);
+        UnaryOperator<String> attribute = name -> placeholders.resolve(annotation.getString(name));
+        return new Lock(
+                new NameTemplate(placeholders.resolveName(annotation.getString("value"), method), method),
+                LockOptions.defaults()
+                        .waitingFor(duration("waitFor", attribute))
+                        .withTtl(duration("ttl", attribute)));
     }
 
     private static void requireProxyable(Method method, Class<?> type) {

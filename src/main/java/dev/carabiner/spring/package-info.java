@@ -3,7 +3,7 @@
  * {@link WithLock} and {@link CurrentLease}; only Spring loads the other classes.
  *
  * <p>May use {@code dev.carabiner}, {@code client}, {@code micrometer}, {@code shedlock},
- * {@code holder.blocking}, {@code base.text} and {@code vertx}. Entry classes:
+ * {@code holder.blocking}, {@code protocol}, {@code base.text} and {@code vertx}. Entry classes:
  * {@link CarabinerAutoConfiguration} and {@link CarabinerLocksAutoConfiguration}.
  */
 @NullMarked

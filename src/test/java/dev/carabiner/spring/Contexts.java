@@ -1,9 +1,11 @@
 package dev.carabiner.spring;
 
+import dev.carabiner.BlockingLease;
 import dev.carabiner.BlockingLocks;
 import dev.carabiner.ThreeMembers;
 import java.lang.reflect.Proxy;
 import java.util.Map;
+import java.util.Optional;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
@@ -34,6 +36,17 @@ final class Contexts {
         context.register(CarabinerAutoConfiguration.class, CarabinerLocksAutoConfiguration.class);
         context.refresh();
         return context;
+    }
+
+    /** Whether a rival is refused this lock. */
+    static boolean isHeld(BlockingLocks locks, String name) {
+        try {
+            Optional<BlockingLease> rival = locks.tryAcquire(name);
+            rival.ifPresent(BlockingLease::close);
+            return rival.isEmpty();
+        } catch (InterruptedException interrupt) {
+            throw new AssertionError(interrupt);
+        }
     }
 
     /** Returns locks whose methods return null, as those of a mock without stubs do. */

@@ -15,7 +15,7 @@ public final class LockNames {
     public static final int LIMIT = 100;
 
     /** Clients in all languages use this order. That of {@link String#compareTo} differs beyond U+FFFF. */
-    private static final Comparator<String> BY_UTF_8 =
+    public static final Comparator<String> BY_UTF_8 =
             Comparator.comparing(name -> name.getBytes(StandardCharsets.UTF_8), Arrays::compareUnsigned);
 
     private LockNames() {}
