@@ -47,7 +47,8 @@ public final class CarabinerLocksAutoConfiguration {
 
     @Bean
     static WithLockAdvice carabinerWithLockAdvice(WithLockCheck check, Environment environment) {
-        return new WithLockAdvice(new LockInterceptor(check::locks, check.placeholders(), environment), environment);
+        return new WithLockAdvice(
+                new LockInterceptor(check::locks, check.placeholders(), environment), check.proxies(), environment);
     }
 
     @Configuration(proxyBeanMethods = false)

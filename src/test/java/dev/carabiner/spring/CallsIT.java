@@ -22,6 +22,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.retry.annotation.EnableRetry;
 import org.springframework.retry.annotation.Retryable;
@@ -30,7 +31,10 @@ import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.security.config.annotation.method.configuration.EnableMethodSecurity;
 import org.springframework.security.core.AuthenticationException;
+import org.springframework.transaction.TransactionManager;
+import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.interceptor.TransactionInterceptor;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -207,6 +211,23 @@ final class CallsIT {
         assertThat(locked.plain("test", () -> "still open"))
                 .as("the locks, after that context")
                 .isEqualTo("still open");
+    }
+
+    @Test
+    void subclassOfTheTransactionsAdvice_runsInsideTheLock() {
+        TransactionInterceptor own = new TransactionInterceptor(
+                context.getBean(TransactionManager.class), new AnnotationTransactionAttributeSource()) {};
+        ProxyFactory proxy = new ProxyFactory(new Locked());
+        proxy.addAdvice(own);
+
+        Contexts.WITHOUT_CLIENT
+                .withBean(BlockingLocks.class, () -> locks)
+                .withBean(Locked.class, () -> (Locked) proxy.getProxy())
+                .run(other -> other.getBean(Locked.class).retried("subclass", () -> {
+                    assertThat(TransactionSynchronizationManager.isActualTransactionActive())
+                            .isTrue();
+                    assertThat(CurrentLease.get().lock()).isEqualTo("calls/subclass");
+                }));
     }
 
     @Test

@@ -1,0 +1,68 @@
+package dev.carabiner.spring;
+
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.core.DecoratingProxy;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Warns of a bean whose annotated methods have no advice that takes their locks, whatever has made the
+ * bean. It cannot fail the start: a test's mock looks the same, and so does a wrapper that calls the proxy.
+ */
+final class ProxyCheck {
+    private static final System.Logger LOG = System.getLogger(ProxyCheck.class.getName());
+
+    private final Function<Class<?>, List<Method>> annotatedMethods;
+
+    /** The annotated methods of beans in creation, which a post-processor's wrapper may hide. */
+    private final Map<String, List<Method>> beforeWrapping = new ConcurrentHashMap<>();
+
+    private final Set<String> warned = ConcurrentHashMap.newKeySet();
+
+    ProxyCheck(Function<Class<?>, List<Method>> annotatedMethods) {
+        this.annotatedMethods = annotatedMethods;
+    }
+
+    /** Call it before any post-processor can wrap the bean. */
+    void onInstantiated(String name, Object bean) {
+        List<Method> methods = annotatedMethods.apply(bean.getClass());
+        if (!methods.isEmpty()) {
+            beforeWrapping.put(name, methods);
+        }
+    }
+
+    /** Call it when the bean should have its advice. */
+    void check(String name, Object bean) {
+        List<Method> hidden = beforeWrapping.remove(name);
+        if (bean instanceof AopInfrastructureBean) {
+            return; // A scoped proxy passes its calls to another bean, which is checked.
+        }
+        Class<?> innermost = bean instanceof DecoratingProxy proxy ? proxy.getDecoratedClass() : bean.getClass();
+        Stream.concat(Stream.of(bean.getClass(), innermost).map(annotatedMethods), Stream.ofNullable(hidden))
+                .flatMap(List::stream)
+                .filter(method -> AdviceChain.proxiesOf(bean).noneMatch(proxy -> locks(proxy, method)))
+                .findFirst()
+                .filter(method -> warned.add(name))
+                .ifPresent(method -> LOG.log(
+                        System.Logger.Level.WARNING,
+                        "{0}: no proxy that takes the lock was found on bean {1}, so the method may run unlocked"
+                                + " (expected: a bean that Spring creates after its post-processors, and that no other proxy hides)",
+                        LockedMethod.describe(method),
+                        name));
+    }
+
+    /** A proxy sees only the annotations of its direct target, which may be a proxy without them. */
+    private static boolean locks(Advised proxy, Method method) {
+        Class<?> target = proxy.getTargetClass();
+        return Stream.of(proxy.getAdvisors()).anyMatch(advisor -> advisor.getAdvice() instanceof LockInterceptor)
+                && LockedMethod.isAnnotated(ClassUtils.getMostSpecificMethod(
+                        method, target == null ? null : ClassUtils.getUserClass(target)));
+    }
+}
