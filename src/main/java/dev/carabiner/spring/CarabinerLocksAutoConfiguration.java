@@ -48,7 +48,10 @@ public final class CarabinerLocksAutoConfiguration {
     @Bean
     static WithLockAdvice carabinerWithLockAdvice(WithLockCheck check, Environment environment) {
         return new WithLockAdvice(
-                new LockInterceptor(check::locks, check.placeholders(), environment), check.proxies(), environment);
+                new LockInterceptor(check::locks, check.placeholders(), environment),
+                check.proxies(),
+                check.caches(),
+                environment);
     }
 
     @Configuration(proxyBeanMethods = false)

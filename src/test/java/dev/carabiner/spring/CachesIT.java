@@ -1,0 +1,207 @@
+package dev.carabiner.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.carabiner.BlockingCall;
+import dev.carabiner.BlockingLease;
+import dev.carabiner.BlockingLocks;
+import dev.carabiner.SharedMembers;
+import dev.carabiner.ThreeMembers;
+import dev.carabiner.Warnings;
+import dev.carabiner.cluster.TestCluster;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.aop.Advisor;
+import org.springframework.aop.support.NameMatchMethodPointcutAdvisor;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.CacheEvict;
+import org.springframework.cache.annotation.CachePut;
+import org.springframework.cache.annotation.Cacheable;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.concurrent.ConcurrentMapCache;
+import org.springframework.cache.support.SimpleCacheManager;
+import org.springframework.transaction.annotation.Transactional;
+
+/** The order of the lock and a cache. */
+@SuppressWarnings("try") // Some locks are only held, and never referenced.
+@Tag("core")
+@ExtendWith(SharedMembers.class)
+final class CachesIT {
+    private static final String LOCK = "caches/total";
+
+    private final Warnings warnings = Warnings.open();
+    private final List<Boolean> heldAtWrites = new CopyOnWriteArrayList<>();
+    private final ApplicationContextRunner runner;
+    private final BlockingLocks locks;
+
+    CachesIT(ThreeMembers members) {
+        locks = members.member(0).locks().blocking();
+        SimpleCacheManager caches = new SimpleCacheManager();
+        caches.setCaches(List.of(new WatchedCache()));
+        runner = Contexts.with(members)
+                .withUserConfiguration(Caching.class)
+                .withBean(CacheManager.class, () -> caches)
+                .withBean(Totals.class);
+    }
+
+    @EnableCaching(proxyTargetClass = true, order = 0)
+    static class Caching {}
+
+    private final class WatchedCache extends ConcurrentMapCache {
+        WatchedCache() {
+            super("totals");
+        }
+
+        @Override
+        public void put(Object key, @Nullable Object value) {
+            heldAtWrites.add(Contexts.isHeld(locks, LOCK));
+            super.put(key, value);
+        }
+
+        @Override
+        public void evict(Object key) {
+            heldAtWrites.add(Contexts.isHeld(locks, LOCK));
+            super.evict(key);
+        }
+    }
+
+    static class Totals {
+        @Transactional
+        @CacheEvict(cacheNames = "totals", key = "0")
+        @WithLock(value = LOCK, waitFor = "1m")
+        public boolean evict(Callable<?> work) throws Exception {
+            work.call();
+            return CurrentLease.get().isHeld();
+        }
+
+        @CachePut(cacheNames = "totals", key = "0")
+        @WithLock(value = LOCK, waitFor = "1m")
+        public long put(long total) {
+            return total;
+        }
+
+        @Cacheable(cacheNames = "totals", key = "0")
+        @WithLock(value = LOCK, waitFor = "0s")
+        public long read() {
+            return CurrentLease.get().token();
+        }
+
+        @Cacheable(cacheNames = "totals", key = "1")
+        @CacheEvict(cacheNames = "totals", key = "0")
+        @WithLock(value = LOCK, waitFor = "0s")
+        public long readAndEvict() {
+            return CurrentLease.get().token();
+        }
+    }
+
+    static class SynchronizedTotals {
+        @Cacheable(cacheNames = "totals", key = "0", sync = true)
+        @WithLock(value = LOCK, waitFor = "20s")
+        public String read() {
+            return "read";
+        }
+    }
+
+    static class OtherReader {
+        @Cacheable(cacheNames = "other", sync = true)
+        public void read() {}
+    }
+
+    @AfterEach
+    void stopRecording() {
+        warnings.close();
+    }
+
+    @Test
+    void evictionAndPut_precedeTheUnlock() {
+        runner.withUserConfiguration(Database.class).withBean(OtherReader.class).run(context -> {
+            assertThat(context.getBean(Totals.class).evict(() -> 0)).isTrue();
+            assertThat(context.getBean(Totals.class).put(7)).isEqualTo(7);
+        });
+
+        assertThat(heldAtWrites).containsExactly(true, true);
+        assertThat(warnings.with("@WithLock")).isEmpty();
+    }
+
+    @Test
+    void hit_waitsForNobody() {
+        runner.run(context -> {
+            Totals totals = context.getBean(Totals.class);
+            List<Long> loaded = List.of(totals.readAndEvict(), totals.read());
+
+            try (BlockingLease rival = locks.acquire(LOCK)) {
+                assertThat(List.of(totals.read(), totals.readAndEvict())).containsExactlyInAnyOrderElementsOf(loaded);
+            }
+        });
+
+        assertWarnsOf("readAndEvict");
+    }
+
+    /** The reader is lazy, and first appears while the writer holds the lock. */
+    @Test
+    void readerWithSync_andAWriter_doNotWaitForEachOther() {
+        runner.withBean(SynchronizedTotals.class, SynchronizedTotals::new, bean -> bean.setLazyInit(true))
+                .run(context -> {
+                    CompletableFuture<BlockingCall<String>> reader = new CompletableFuture<>();
+
+                    assertThat(context.getBean(Totals.class).evict(() -> {
+                                BlockingCall<String> call =
+                                        BlockingCall.start(context.getBean(SynchronizedTotals.class)::read);
+                                TestCluster.awaitUntil(
+                                        "the reader waits for the lock", () -> isInTheLock(call.thread()));
+                                return reader.complete(call);
+                            }))
+                            .isTrue();
+
+                    assertThat(reader.join().result()).isEqualTo("read");
+                });
+
+        assertWarnsOf("evict");
+    }
+
+    @Test
+    void adviceBetweenTheCacheAndTheTransaction_staysOutsideTheLock() {
+        List<Boolean> heldInAdvice = new CopyOnWriteArrayList<>();
+        NameMatchMethodPointcutAdvisor between = new NameMatchMethodPointcutAdvisor((MethodInterceptor) call -> {
+            heldInAdvice.add(Contexts.isHeld(locks, LOCK));
+            return call.proceed();
+        });
+        between.setMappedName("evict");
+        between.setOrder(1);
+
+        runner.withBean(Advisor.class, () -> between, bean -> bean.setRole(BeanDefinition.ROLE_INFRASTRUCTURE))
+                .run(context -> {
+                    Totals totals = context.getBean(Totals.class);
+                    assertThat(List.of(totals.evict(() -> 0), totals.evict(() -> 0)))
+                            .containsOnly(true);
+                    assertThat(totals.put(7)).isEqualTo(7);
+                });
+
+        assertThat(heldInAdvice).containsExactly(false, false);
+        assertThat(heldAtWrites).containsExactly(false, false, true);
+        assertWarnsOf("evict");
+    }
+
+    private static boolean isInTheLock(Thread thread) {
+        return Stream.of(thread.getStackTrace())
+                .anyMatch(frame -> frame.getMethodName().equals("tryLock"));
+    }
+
+    private void assertWarnsOf(String method) {
+        assertThat(warnings.with("@WithLock"))
+                .singleElement()
+                .asString()
+                .contains("Totals." + method + ": ", "written after the unlock");
+    }
+}
