@@ -48,7 +48,7 @@ public final class CarabinerLocksAutoConfiguration {
     @Bean
     static WithLockAdvice carabinerWithLockAdvice(WithLockCheck check, Environment environment) {
         return new WithLockAdvice(
-                new LockInterceptor(check::locks, check.placeholders(), environment),
+                new LockInterceptor(check::locks, check.placeholders(), new CallerCheck(environment)),
                 check.proxies(),
                 check.caches(),
                 environment);

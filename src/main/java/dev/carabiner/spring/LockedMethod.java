@@ -160,8 +160,10 @@ record LockedMethod(List<Lock> locks) {
         Assert.isTrue(blocks, "returns " + result.getSimpleName() + expected);
         // Each call would be refused, and Spring would only log that.
         Assert.isTrue(
-                isAsync || annotation(method, "TransactionalEventListener").isEmpty(),
-                "listens inside its publisher's transaction (expected: @Async too)");
+                isAsync
+                        || annotation(method, "TransactionalEventListener").isEmpty()
+                        || Propagations.declaresSuspension(method, type),
+                "listens inside its publisher's transaction (expected: the propagation REQUIRES_NEW, or @Async too)");
     }
 
     private static boolean isDeferred(Class<?> result) {

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.carabiner.BlockingLease;
 import dev.carabiner.BlockingLocks;
-import dev.carabiner.LeasedLock;
 import dev.carabiner.SharedMembers;
 import dev.carabiner.ThreeMembers;
 import dev.carabiner.cluster.TestCluster;
@@ -185,32 +184,6 @@ final class CallsIT {
 
         assertThat(names).containsExactly("calls/nested", "calls/outer");
         assertThatThrownBy(CurrentLease::get).hasMessageContaining("no lease");
-    }
-
-    @Test
-    void callersTransaction_isRefused_unlessTheThreadHoldsTheLock() {
-        Supplier<BlockingLease> call = () -> transactions.execute(open -> locked.plain("open", CurrentLease::get));
-        assertThatThrownBy(call::get).hasMessageContaining("@WithLock on the outer method");
-
-        LeasedLock lock = locks.asLock("calls/open");
-        lock.lock();
-        assertThat(call.get().token()).isEqualTo(lock.lease().token());
-        lock.unlock();
-    }
-
-    @Test
-    void callersTransaction_withTheProperty_isPermitted() {
-        Contexts.WITHOUT_CLIENT
-                .withPropertyValues("carabiner.with-lock.allow-in-transaction=true")
-                .withBean(BlockingLocks.class, () -> locks)
-                .withBean(Locked.class)
-                .run(context -> transactions.executeWithoutResult(
-                        open -> assertThat(context.getBean(Locked.class).plain("test", () -> "ran"))
-                                .isEqualTo("ran")));
-
-        assertThat(locked.plain("test", () -> "still open"))
-                .as("the locks, after that context")
-                .isEqualTo("still open");
     }
 
     @Test

@@ -1,0 +1,54 @@
+package dev.carabiner.spring;
+
+import java.lang.reflect.Method;
+import java.util.List;
+import org.springframework.aop.ProxyMethodInvocation;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.Environment;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ClassUtils;
+
+/** Checks what the caller of a locked method has open. Whatever it has read there is older than the lock. */
+final class CallerCheck {
+    private static final String ALLOW_IN_TRANSACTION = "carabiner.with-lock.allow-in-transaction";
+    private static final boolean HAS_TRANSACTIONS = isPresent(CommitGuard.NEEDED_CLASS);
+    private static final boolean HAS_JPA = isPresent("jakarta.persistence.EntityManager")
+            && isPresent("org.springframework.orm.jpa.EntityManagerHolder");
+
+    private final boolean allowsTransactions;
+
+    CallerCheck(Environment environment) {
+        this.allowsTransactions = Binder.get(environment)
+                .bind(ALLOW_IN_TRANSACTION, Boolean.class)
+                .orElse(false);
+    }
+
+    /** @throws IllegalStateException if the method would run in its caller's transaction, or change one of its entities */
+    void check(ProxyMethodInvocation call, Class<?> type, List<NamedLock> locks) {
+        if (!HAS_TRANSACTIONS || !TransactionSynchronizationManager.isActualTransactionActive()) {
+            return;
+        }
+        if (!allowsTransactions && !locks.stream().allMatch(NamedLock::isHeldByThisThread)) {
+            requireSuspension(call, type);
+        }
+    }
+
+    private static void requireSuspension(ProxyMethodInvocation call, Class<?> type) {
+        Method method = call.getMethod();
+        if (!Propagations.suspendsInsideTheLock(call.getProxy(), method, type)) {
+            throw new IllegalStateException(LockedMethod.describe(method)
+                    + ": called in an open transaction, whose snapshot may be older than the lock"
+                    + " (expected: @WithLock on the outer method, which begins it, or the propagation REQUIRES_NEW;"
+                    + " tests may set " + ALLOW_IN_TRANSACTION + ")");
+        }
+        if (HAS_JPA && PersistenceContexts.manageAny(call.getArguments())) {
+            throw new IllegalStateException(LockedMethod.describe(method)
+                    + ": called with an entity of the caller's transaction, which is older than the lock, and is"
+                    + " not written before the unlock (expected: its id as the argument)");
+        }
+    }
+
+    static boolean isPresent(String className) {
+        return ClassUtils.isPresent(className, CallerCheck.class.getClassLoader());
+    }
+}

@@ -1,0 +1,52 @@
+package dev.carabiner.spring;
+
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.metamodel.EntityType;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.orm.jpa.EntityManagerHolder;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ObjectUtils;
+
+/** Looks at the JPA persistence contexts that are open on this thread. Loaded only with JPA. */
+final class PersistenceContexts {
+    private PersistenceContexts() {}
+
+    /** Whether one of them manages an argument, or an element of one. */
+    static boolean manageAny(@Nullable Object[] arguments) {
+        return open().anyMatch(context -> flatten(arguments).anyMatch(value -> manages(context, value)));
+    }
+
+    private static Stream<EntityManager> open() {
+        return TransactionSynchronizationManager.getResourceMap().values().stream()
+                .filter(EntityManagerHolder.class::isInstance)
+                .map(holder -> ((EntityManagerHolder) holder).getEntityManager())
+                .filter(EntityManager::isOpen);
+    }
+
+    private static Stream<?> flatten(@Nullable Object[] arguments) {
+        return Stream.of(arguments)
+                .map(ObjectUtils::unwrapOptional)
+                .flatMap(PersistenceContexts::elements)
+                .filter(Objects::nonNull);
+    }
+
+    private static Stream<?> elements(@Nullable Object argument) {
+        if (argument instanceof Collection<?> collection) {
+            return collection.stream();
+        }
+        return argument instanceof Object[] array ? Stream.of(array) : Stream.of(argument);
+    }
+
+    /** For anything but an entity, {@code contains} throws, and may mark the transaction for a rollback. */
+    private static boolean manages(EntityManager context, Object value) {
+        return context.getMetamodel().getEntities().stream()
+                        .map(EntityType::getJavaType)
+                        .filter(type -> type != null && type != Map.class) // Envers has entities without a class.
+                        .anyMatch(type -> type.isInstance(value))
+                && context.contains(value);
+    }
+}
