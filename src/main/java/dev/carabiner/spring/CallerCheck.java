@@ -2,6 +2,8 @@ package dev.carabiner.spring;
 
 import java.lang.reflect.Method;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
@@ -10,12 +12,14 @@ import org.springframework.util.ClassUtils;
 
 /** Checks what the caller of a locked method has open. Whatever it has read there is older than the lock. */
 final class CallerCheck {
+    private static final System.Logger LOG = System.getLogger(CallerCheck.class.getName());
     private static final String ALLOW_IN_TRANSACTION = "carabiner.with-lock.allow-in-transaction";
     private static final boolean HAS_TRANSACTIONS = isPresent(CommitGuard.NEEDED_CLASS);
     private static final boolean HAS_JPA = isPresent("jakarta.persistence.EntityManager")
             && isPresent("org.springframework.orm.jpa.EntityManagerHolder");
 
     private final boolean allowsTransactions;
+    private final Set<Method> warned = ConcurrentHashMap.newKeySet();
 
     CallerCheck(Environment environment) {
         this.allowsTransactions = Binder.get(environment)
@@ -25,11 +29,28 @@ final class CallerCheck {
 
     /** @throws IllegalStateException if the method would run in its caller's transaction, or change one of its entities */
     void check(ProxyMethodInvocation call, Class<?> type, List<NamedLock> locks) {
-        if (!HAS_TRANSACTIONS || !TransactionSynchronizationManager.isActualTransactionActive()) {
+        if (!HAS_TRANSACTIONS || locks.stream().allMatch(NamedLock::isHeldByThisThread)) {
             return;
         }
-        if (!allowsTransactions && !locks.stream().allMatch(NamedLock::isHeldByThisThread)) {
+        if (!TransactionSynchronizationManager.isActualTransactionActive()) {
+            warnOfUsedContext(call.getMethod());
+        } else if (!allowsTransactions) {
             requireSuspension(call, type);
+        }
+    }
+
+    /**
+     * Only warns, because every repair breaks some correct program. Clearing or suspending the context
+     * drops writes to an argument. Refreshing its entities changes the value that a caller has checked,
+     * and against which it then compares and sets.
+     */
+    private void warnOfUsedContext(Method method) {
+        if (HAS_JPA && !warned.contains(method) && PersistenceContexts.areUsed() && warned.add(method)) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "{0}: the JPA persistence context was used before the lock, so stale entities can overwrite updates,"
+                            + " and each waiter keeps a connection (expected: spring.jpa.open-in-view=false)",
+                    LockedMethod.describe(method));
         }
     }
 
@@ -48,7 +69,7 @@ final class CallerCheck {
         }
     }
 
-    static boolean isPresent(String className) {
+    private static boolean isPresent(String className) {
         return ClassUtils.isPresent(className, CallerCheck.class.getClassLoader());
     }
 }

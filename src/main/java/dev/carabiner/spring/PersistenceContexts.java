@@ -9,11 +9,20 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.ObjectUtils;
 
 /** Looks at the JPA persistence contexts that are open on this thread. Loaded only with JPA. */
 final class PersistenceContexts {
+    private static final boolean HAS_HIBERNATE =
+            ClassUtils.isPresent("org.hibernate.Session", PersistenceContexts.class.getClassLoader());
+
     private PersistenceContexts() {}
+
+    /** Whether one of them may have entities or a connection. */
+    static boolean areUsed() {
+        return open().anyMatch(context -> !HAS_HIBERNATE || !HibernateSessions.isUnused(context));
+    }
 
     /** Whether one of them manages an argument, or an element of one. */
     static boolean manageAny(@Nullable Object[] arguments) {

@@ -13,6 +13,10 @@ import java.lang.annotation.Target;
  *
  * <p>The lock is taken before the method's transaction begins, and released after it has ended. It is
  * taken inside {@code @Async}, method security and retries. A call on {@code this} takes no lock.
+ * With JPA, set {@code spring.jpa.open-in-view=false}, pass ids, and load entities inside the method.
+ *
+ * <p>A method with several composed annotations takes all their locks, in the order of
+ * {@link dev.carabiner.BlockingLocks#acquireAll}.
  *
  * <p>An exception of the method always reaches its caller. Otherwise a call may throw:
  *
@@ -21,8 +25,10 @@ import java.lang.annotation.Target;
  *       the method has not run;
  *   <li>one with {@code lost}: the lease has ended early, and the transaction was rolled back. A loss
  *       that is found only after a commit is logged instead;
- *   <li>an {@link IllegalStateException} in a caller's open transaction, unless the thread holds the lock;
- *   <li>an {@link IllegalArgumentException} if a part of the name is null.
+ *   <li>an {@link IllegalStateException} in a caller's open transaction, unless the thread holds the lock,
+ *       or the method suspends that transaction and gets none of its entities;
+ *   <li>an {@link IllegalArgumentException} if a part of the name is null, or has a text that differs
+ *       between processes.
  * </ul>
  *
  * <p>All attributes take <code>${…}</code> placeholders.

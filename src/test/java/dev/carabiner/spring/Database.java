@@ -7,6 +7,7 @@ import jakarta.persistence.Id;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Primary;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.orm.jpa.JpaTransactionManager;
@@ -87,7 +88,9 @@ class Database {
         return factory;
     }
 
+    /** From Spring 7 on, the factory offers one too. */
     @Bean
+    @Primary
     EntityManager entityManager(EntityManagerFactory factory) {
         return SharedEntityManagerCreator.createSharedEntityManager(factory);
     }
