@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.ConsumerProcess;
 import dev.carabiner.SharedMembers;
+import dev.carabiner.TestJvm;
 import dev.carabiner.ThreeMembers;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.examples.Postgres;
@@ -12,11 +13,20 @@ import io.vertx.junit5.VertxExtension;
 import io.vertx.sqlclient.Pool;
 import java.io.File;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,6 +47,9 @@ final class WithLockIT {
     private static final Predicate<String> OF_SPRING_BOOT = Pattern.compile(
                     "\\W(springframework(?!.retry)|hibernate|jboss|jakarta|commons-logging)\\W")
             .asPredicate();
+
+    /** Fewer than the ten connections of a pool, of which each waiter keeps one with open-in-view. */
+    private static final int CALLERS = 8;
 
     @TempDir
     private Path folder;
@@ -90,6 +103,34 @@ final class WithLockIT {
 
         assertThat(passedTests("with-lock", jars, "dev.carabiner.spring", ports))
                 .isGreaterThan(40);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"with-lock", "with-lock-3"})
+    void twoProcesses_withoutOpenInView_keepEachUpdate(String module) throws Exception {
+        try (ConsumerProcess one = application(module, "--spring.jpa.open-in-view=false");
+                ConsumerProcess other = application(module, "--spring.jpa.open-in-view=false")) {
+            bill("/fenced/1", 1_000, one, other);
+            bill("/cached/2", 1_000, one, other);
+
+            assertThat(rows("SELECT id || ': ' || total FROM orders WHERE total > 0"))
+                    .containsExactlyInAnyOrder("1: 1000", "2: 1000");
+            assertThat(one.text() + other.text()).doesNotContain("@WithLock");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"with-lock", "with-lock-3"})
+    void application_withOpenInView_warnsOnceForEachMethod(String module) throws Exception {
+        try (ConsumerProcess application = application(module)) {
+            bill("/fenced/1", CALLERS, application);
+            bill("/cached/2", CALLERS, application);
+
+            application.await(Pattern.compile("CachedBilling.bill: "));
+            assertThat(application.text().lines().filter(line -> line.contains("@WithLock")))
+                    .hasSize(2)
+                    .allMatch(line -> line.matches(".*WARN.*Billing.bill: .*spring.jpa.open-in-view=false.*"));
+        }
     }
 
     @ParameterizedTest
@@ -148,6 +189,41 @@ final class WithLockIT {
                 module,
                 "app.Application",
                 Stream.concat(common, Stream.of(settings)).toArray(String[]::new));
+    }
+
+    /** Has this many bills confirmed, by concurrent callers that take the applications in turns. */
+    private static void bill(String path, int count, ConsumerProcess... applications) throws Exception {
+        List<HttpRequest> requests = Stream.of(applications)
+                .map(application -> application
+                        .await(Pattern.compile("Tomcat started on port (\\d+)"))
+                        .group(1))
+                .map(port -> HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+                        .POST(HttpRequest.BodyPublishers.noBody())
+                        .timeout(TestJvm.TIMEOUT)
+                        .build())
+                .toList();
+        HttpClient client = HttpClient.newHttpClient();
+        ExecutorService callers = Executors.newFixedThreadPool(CALLERS);
+        try {
+            List<Callable<Integer>> bills = IntStream.range(0, count)
+                    .<Callable<Integer>>mapToObj(i -> () -> status(client, requests.get(i % requests.size())))
+                    .toList();
+            for (Future<Integer> status : callers.invokeAll(bills)) {
+                assertThat(status.get()).isEqualTo(200);
+            }
+        } finally {
+            callers.shutdownNow();
+        }
+    }
+
+    /** Repeats a request whose wait has timed out, because the manual's 5 s are short for a busy machine. */
+    private static int status(HttpClient client, HttpRequest request) throws IOException, InterruptedException {
+        HttpResponse<String> response;
+        int tries = 0;
+        do {
+            response = client.send(request, HttpResponse.BodyHandlers.ofString());
+        } while (response.body().equals("timeout") && ++tries < 20);
+        return response.statusCode();
     }
 
     private String jdbcUrl() {
