@@ -108,11 +108,11 @@ final class BeanProxiesIT {
     @Exclusive
     static class OnBoth extends Job {}
 
-    /** Hides each job behind its interface, before any other post-processor sees it. */
+    /** Hides each job in another {@code Runnable}, before any other post-processor sees it. */
     static class Wrapper implements BeanPostProcessor {
         @Override
         public Object postProcessBeforeInitialization(Object bean, String name) {
-            return bean instanceof Job job ? (Runnable) job::run : bean;
+            return bean instanceof Job job ? new Thread(job) : bean;
         }
     }
 
@@ -191,7 +191,7 @@ final class BeanProxiesIT {
     @Test
     void httpInterface_sendsItsRequestUnderTheLock() throws Exception {
         List<Boolean> heldAtRequests = new CopyOnWriteArrayList<>();
-        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/job", request -> {
             heldAtRequests.add(Contexts.isHeld(locks, LOCK));
             request.sendResponseHeaders(204, -1);

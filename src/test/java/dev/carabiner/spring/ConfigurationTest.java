@@ -100,7 +100,7 @@ final class ConfigurationTest {
 
     @Test
     void client_neverGivesUpItsCredential() throws Exception {
-        HttpServer member = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
+        HttpServer member = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         member.createContext("/", request -> request.sendResponseHeaders(401, -1));
         member.start();
         try {
