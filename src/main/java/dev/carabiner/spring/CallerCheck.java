@@ -15,7 +15,7 @@ final class CallerCheck {
     private static final System.Logger LOG = System.getLogger(CallerCheck.class.getName());
     private static final String ALLOW_IN_TRANSACTION = "carabiner.with-lock.allow-in-transaction";
     private static final boolean HAS_TRANSACTIONS = isPresent(CommitGuard.NEEDED_CLASS);
-    private static final boolean HAS_JPA = isPresent("jakarta.persistence.EntityManager")
+    private static final boolean HAS_JPA = HAS_TRANSACTIONS && isPresent("jakarta.persistence.EntityManager")
             && isPresent("org.springframework.orm.jpa.EntityManagerHolder");
 
     private final boolean allowsTransactions;
@@ -29,14 +29,17 @@ final class CallerCheck {
 
     /** @throws IllegalStateException if the method would run in its caller's transaction, or change one of its entities */
     void check(ProxyMethodInvocation call, Class<?> type, List<NamedLock> locks) {
-        if (!HAS_TRANSACTIONS || locks.stream().allMatch(NamedLock::isHeldByThisThread)) {
-            return;
-        }
-        if (!TransactionSynchronizationManager.isActualTransactionActive()) {
+        if (HAS_TRANSACTIONS && TransactionSynchronizationManager.isActualTransactionActive()) {
+            if (!allowsTransactions && needsAGrant(locks)) {
+                requireSuspension(call, type);
+            }
+        } else if (HAS_JPA && PersistenceContexts.areUsed() && needsAGrant(locks)) {
             warnOfUsedContext(call.getMethod());
-        } else if (!allowsTransactions) {
-            requireSuspension(call, type);
         }
+    }
+
+    private static boolean needsAGrant(List<NamedLock> locks) {
+        return !locks.stream().allMatch(NamedLock::isHeldByThisThread);
     }
 
     /**
@@ -45,7 +48,7 @@ final class CallerCheck {
      * and against which it then compares and sets.
      */
     private void warnOfUsedContext(Method method) {
-        if (HAS_JPA && !warned.contains(method) && PersistenceContexts.areUsed() && warned.add(method)) {
+        if (warned.add(method)) {
             LOG.log(
                     System.Logger.Level.WARNING,
                     "{0}: the JPA persistence context was used before the lock, so stale entities can overwrite updates,"

@@ -32,8 +32,16 @@ final class PersistenceContexts {
     private static Stream<EntityManager> open() {
         return TransactionSynchronizationManager.getResourceMap().values().stream()
                 .filter(EntityManagerHolder.class::isInstance)
-                .map(holder -> ((EntityManagerHolder) holder).getEntityManager())
+                .flatMap(holder -> contextOf((EntityManagerHolder) holder))
                 .filter(EntityManager::isOpen);
+    }
+
+    private static Stream<EntityManager> contextOf(EntityManagerHolder holder) {
+        try {
+            return Stream.of(holder.getEntityManager());
+        } catch (IllegalStateException none) {
+            return Stream.empty(); // From Spring 7 on, a holder may have only a stateless session.
+        }
     }
 
     private static Stream<?> flatten(@Nullable Object[] arguments) {

@@ -123,6 +123,19 @@ final class OpenInViewIT {
         assertThat(warnings.with("@WithLock")).isEmpty();
     }
 
+    @Test
+    void holderOfAStatelessSession_isNoContext() {
+        TransactionSynchronizationManager.bindResource(this, new EntityManagerHolder((EntityManager) null));
+        try {
+            bank.deposit(id);
+        } finally {
+            TransactionSynchronizationManager.unbindResource(this);
+        }
+
+        assertThat(rows.balance(id)).isEqualTo(1);
+        assertThat(warnings.with("@WithLock")).isEmpty();
+    }
+
     /** If the lock refreshed the entity, this correct program would delete an account that has money. */
     @Test
     void compareAndSet_againstTheCallersEntity_seesARivalsUpdate() {
