@@ -15,7 +15,8 @@ final class CallerCheck {
     private static final System.Logger LOG = System.getLogger(CallerCheck.class.getName());
     private static final String ALLOW_IN_TRANSACTION = "carabiner.with-lock.allow-in-transaction";
     private static final boolean HAS_TRANSACTIONS = isPresent(CommitGuard.NEEDED_CLASS);
-    private static final boolean HAS_JPA = HAS_TRANSACTIONS && isPresent("jakarta.persistence.EntityManager")
+    private static final boolean HAS_JPA = HAS_TRANSACTIONS
+            && isPresent("jakarta.persistence.EntityManager")
             && isPresent("org.springframework.orm.jpa.EntityManagerHolder");
 
     private final boolean allowsTransactions;

@@ -54,8 +54,8 @@ record LockedMethod(List<Lock> locks) {
             return List.of();
         }
         try {
-            return List.copyOf(
-                    MethodIntrospector.selectMethods(type, (ReflectionUtils.MethodFilter) LockedMethod::isAnnotated));
+            return List.copyOf(MethodIntrospector.selectMethods(type, (ReflectionUtils.MethodFilter)
+                    method -> declaration(method, type).isPresent()));
         } catch (IllegalStateException missingClass) {
             return List.of(); // Spring can find no annotation on such a type, which a lazy bean of a library may have.
         }
@@ -68,26 +68,30 @@ record LockedMethod(List<Lock> locks) {
 
     /** Returns the method that has the annotations for a call on this type, if any has. */
     static Optional<Method> declaration(Method called, Class<?> type) {
+        Method specific = AopUtils.getMostSpecificMethod(called, type);
         // The class behind a repository does not implement the interface that has the annotation.
-        return Stream.of(AopUtils.getMostSpecificMethod(called, type), called)
+        return Stream.concat(Stream.of(specific, called), implementedByInheritance(specific, type))
                 .distinct()
                 .filter(LockedMethod::isAnnotated)
                 .findFirst();
     }
 
-    /** @throws IllegalStateException if an annotation cannot work on this method of this type */
-    static LockedMethod of(Method method, Class<?> type, Placeholders placeholders) {
-        List<MergedAnnotation<WithLock>> all =
-                annotationsOf(method).stream(WithLock.class).toList();
+    /** @throws IllegalStateException if an annotation cannot work for this call on this type */
+    static LockedMethod of(Method called, Class<?> type, Placeholders placeholders) {
+        List<MergedAnnotation<WithLock>> all = annotationsOf(
+                        declaration(called, type).orElseThrow())
+                .stream(WithLock.class)
+                .toList();
         try {
-            requireProxyable(method, type);
-            requireBlocking(method, type);
+            Method specific = AopUtils.getMostSpecificMethod(called, type);
+            requireProxyable(specific, type);
+            requireBlocking(specific, type);
             return new LockedMethod(all.stream()
-                    .filter(annotation -> all.stream().noneMatch(other -> overrides(other, annotation)))
+                    .filter(one -> one.equals(all.get(0)) || all.stream().noneMatch(other -> overrides(other, one)))
                     .map(annotation -> lock(annotation, placeholders))
                     .toList());
         } catch (IllegalArgumentException | ExpressionException unusable) {
-            throw new IllegalStateException(describe(method) + ": " + unusable.getMessage(), unusable);
+            throw new IllegalStateException(describe(called) + ": " + unusable.getMessage(), unusable);
         }
     }
 
@@ -102,6 +106,17 @@ record LockedMethod(List<Lock> locks) {
                 .filter(name -> name.matches(pattern))
                 .findFirst()
                 .map("@"::concat);
+    }
+
+    /** Spring searches upward from the method's own class, and so misses the interfaces that a subclass adds. */
+    private static Stream<Method> implementedByInheritance(Method method, Class<?> type) {
+        if (method.getDeclaringClass() == type || !Modifier.isPublic(method.getModifiers())) {
+            return Stream.empty();
+        }
+        return ClassUtils.getAllInterfacesForClassAsSet(type).stream()
+                .filter(added -> !added.isAssignableFrom(method.getDeclaringClass()))
+                .map(added -> ReflectionUtils.findMethod(added, method.getName(), method.getParameterTypes()))
+                .filter(Objects::nonNull);
     }
 
     private static MergedAnnotations annotationsOf(AnnotatedElement element) {

@@ -3,14 +3,15 @@ package dev.carabiner.spring;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.core.DecoratingProxy;
-import org.springframework.util.ClassUtils;
 
 /**
  * Warns of a bean whose annotated methods have no advice that takes their locks, whatever has made the
@@ -60,9 +61,9 @@ final class ProxyCheck {
 
     /** A proxy sees only the annotations of its direct target, which may be a proxy without them. */
     private static boolean locks(Advised proxy, Method method) {
-        Class<?> target = proxy.getTargetClass();
+        Class<?> target = Objects.requireNonNullElse(proxy.getTargetClass(), method.getDeclaringClass());
         return Stream.of(proxy.getAdvisors()).anyMatch(advisor -> advisor.getAdvice() instanceof LockInterceptor)
-                && LockedMethod.isAnnotated(ClassUtils.getMostSpecificMethod(
-                        method, target == null ? null : ClassUtils.getUserClass(target)));
+                && LockedMethod.declaration(AopUtils.getMostSpecificMethod(method, target), target)
+                        .isPresent();
     }
 }

@@ -19,6 +19,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
@@ -71,6 +72,12 @@ final class BeanProxiesIT {
         @Exclusive
         public void run() {}
     }
+
+    static class Base {
+        public void run() {}
+    }
+
+    static class InheritingJob extends Base implements LockedJob {}
 
     static class JobFactory implements FactoryBean<Job> {
         @Override
@@ -126,11 +133,15 @@ final class BeanProxiesIT {
         ProxyFactory repository = new ProxyFactory(new Thread());
         repository.setInterfaces(LockedJob.class);
         repository.addAdvice(endsTheCall);
+        ProxyFactory gateway = new ProxyFactory(LockedJob.class, endsTheCall);
+        gateway.addAdvice((MethodInterceptor) MethodInvocation::proceed);
         Object foreign = Proxy.newProxyInstance(
                 LockedJob.class.getClassLoader(), new Class<?>[] {LockedJob.class}, (proxy, method, arguments) -> 0);
         return Stream.of(
                 bean("a lambda", (LockedJob) () -> {}),
                 bean("a proxy without a target", ProxyFactory.getProxy(LockedJob.class, endsTheCall)),
+                bean("one whose first advisor makes the call, as a gateway's does", gateway.getProxy()),
+                bean("a class that inherits the method from outside the interface", new InheritingJob()),
                 bean("a proxy whose target lacks the interface, as a repository's does", repository.getProxy()),
                 bean("a proxy of another library", foreign),
                 Named.of("the product of a factory", runner -> runner.withBean("job", JobFactory.class)),

@@ -100,6 +100,13 @@ final class SeveralLocksIT {
         }
     }
 
+    static class Heir extends Transfers implements Audited {
+        @Override
+        public List<String> overridden(Supplier<List<String>> work) {
+            return work.get();
+        }
+    }
+
     @BeforeAll
     static void start(ThreeMembers members) {
         context = Contexts.start(members, Transfers.class);
@@ -122,6 +129,14 @@ final class SeveralLocksIT {
         assertThat(transfers.repeated(() -> held("audit", "bill"))).containsExactly("audit", "bill");
         assertThat(transfers.inherited(() -> held("audit", "bill"))).containsExactly("audit", "bill");
         assertThat(transfers.overridden(() -> held("audit", "bill"))).containsExactly("bill");
+    }
+
+    /** Processes of 0.5.0 take that one alone. */
+    @Test
+    void annotationThatSpringFindsFirst_isNeverReplaced(ThreeMembers members) {
+        Contexts.with(members).withBean(Heir.class).run(other -> assertThat(
+                        other.getBean(Heir.class).overridden(() -> held("audit", "bill")))
+                .containsExactly("audit", "bill"));
     }
 
     /** Java's own order of strings would put the emoji first. */
