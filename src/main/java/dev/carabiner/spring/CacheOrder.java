@@ -21,10 +21,14 @@ import org.springframework.util.ReflectionUtils;
  *
  * <p>An eviction or a put must precede the unlock, or the next holder reads the old value. But a hit
  * must not wait for the lock. And a reader with {@code sync} blocks evictions while it loads: if it
- * waits for the lock, whose holder evicts, both wait for each other.
+ * waits for the lock, whose holder evicts, both wait for each other. Such readers are found by their
+ * annotations, so a loader that the application passes to {@code Cache.get} is not.
  */
 final class CacheOrder {
     private static final System.Logger LOG = System.getLogger(CacheOrder.class.getName());
+
+    /** The types of beans that have not been searched for readers. Most applications never need that. */
+    private final Set<Class<?>> unsearched = ConcurrentHashMap.newKeySet();
 
     /** The caches of each reader with {@code sync}. Only grows. */
     private final Set<Set<String>> readWithSync = ConcurrentHashMap.newKeySet();
@@ -32,16 +36,8 @@ final class CacheOrder {
     private final Set<Method> warned = ConcurrentHashMap.newKeySet();
 
     /** Call it for the type of each bean, also of one that does not exist yet. */
-    void noteReaders(Class<?> type) {
-        CacheOperationSource annotations = new AnnotationCacheOperationSource(false);
-        try {
-            Stream.of(ReflectionUtils.getUniqueDeclaredMethods(type, ReflectionUtils.USER_DECLARED_METHODS))
-                    .flatMap(method -> operations(annotations, method, type).stream())
-                    .filter(operation -> operation instanceof CacheableOperation read && read.isSync())
-                    .forEach(read -> readWithSync.add(read.getCacheNames()));
-        } catch (IllegalStateException unreadable) {
-            // Spring cannot cache for such a type either: it lacks a class, or has an invalid annotation.
-        }
+    void onBeanType(Class<?> type) {
+        unsearched.add(type);
     }
 
     /**
@@ -71,9 +67,25 @@ final class CacheOrder {
 
     /** Without names, a {@code CacheResolver} may choose any cache. */
     private boolean meetsAReaderWithSync(CacheOperation write) {
+        for (Class<?> type : unsearched) {
+            searchForReaders(type);
+            unsearched.remove(type); // Only now, or another thread could decide without this type.
+        }
         Set<String> written = write.getCacheNames();
         return readWithSync.stream()
                 .anyMatch(read -> read.isEmpty() || written.isEmpty() || !Collections.disjoint(read, written));
+    }
+
+    private void searchForReaders(Class<?> type) {
+        CacheOperationSource annotations = new AnnotationCacheOperationSource(false);
+        try {
+            Stream.of(ReflectionUtils.getUniqueDeclaredMethods(type, ReflectionUtils.USER_DECLARED_METHODS))
+                    .flatMap(method -> operations(annotations, method, type).stream())
+                    .filter(operation -> operation instanceof CacheableOperation read && read.isSync())
+                    .forEach(read -> readWithSync.add(read.getCacheNames()));
+        } catch (IllegalStateException unreadable) {
+            // Spring cannot cache for such a type either: it lacks a class, or has an invalid annotation.
+        }
     }
 
     private static Collection<CacheOperation> operations(CacheOperationSource source, Method method, Class<?> type) {

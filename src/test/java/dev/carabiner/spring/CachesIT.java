@@ -1,5 +1,6 @@
 package dev.carabiner.spring;
 
+import static dev.carabiner.BlockingCall.assertFails;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.BlockingCall;
@@ -91,6 +92,13 @@ final class CachesIT {
             return total;
         }
 
+        @CachePut(cacheNames = "totals", key = "0")
+        @WithLock(value = LOCK, waitFor = "1m")
+        public long loseAndPut(long total) {
+            CurrentLease.get().close();
+            return total;
+        }
+
         @Cacheable(cacheNames = "totals", key = "0")
         @WithLock(value = LOCK, waitFor = "0s")
         public long read() {
@@ -132,6 +140,14 @@ final class CachesIT {
 
         assertThat(heldAtWrites).containsExactly(true, true);
         assertThat(warnings.with("@WithLock")).isEmpty();
+    }
+
+    @Test
+    void resultOfALostLease_staysOutOfTheCache() {
+        runner.run(context ->
+                assertFails("lost", () -> context.getBean(Totals.class).loseAndPut(7)));
+
+        assertThat(heldAtWrites).isEmpty();
     }
 
     @Test
