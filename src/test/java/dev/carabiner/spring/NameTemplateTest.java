@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -76,6 +77,9 @@ final class NameTemplateTest {
                         new Key(new String[1][1]),
                         new Key(lambda),
                         List.of(new Plain()),
+                        new Key(new Plain() + "-3"),
+                        new HashSet<>(List.of(new Key(MONDAY), new Key(FRIDAY))),
+                        new Key(Optional.of(Set.of("a", "b"))),
                         Set.of("a", "b"),
                         Map.of("a", 1, "b", 2),
                         new HashSet<>(List.of(MONDAY, FRIDAY)),
@@ -94,7 +98,9 @@ final class NameTemplateTest {
                         MONDAY,
                         new Key(new Hashed(7)),
                         new Mail("ann.lee@cafe"),
-                        new Mail("java.lang.Object@1f.example"),
+                        new Mail("Ann.Lee@cafe.example"),
+                        new Mail("[B@cafe.example]"),
+                        new HashSet<>(List.of(new Key("a"), new Key("b"))),
                         new Mail("java.lang.Runnable@1f"),
                         Set.of("a"),
                         List.of(FRIDAY, MONDAY),
@@ -118,6 +124,18 @@ final class NameTemplateTest {
     @MethodSource("stable")
     void textThatIsTheSameInAllProcesses_staysAsItIs(Object thing) {
         assertThat(fill("a/#{#thing}", thing)).isEqualTo("a/" + thing);
+    }
+
+    @Test
+    void textOfACaller_isNotLoadedAsAClass() {
+        ClassLoader watched = new ClassLoader(getClass().getClassLoader()) {
+            @Override
+            protected Class<?> loadClass(String name, boolean resolve) {
+                throw new AssertionError("loaded " + name);
+            }
+        };
+
+        assertThat(UnstableText.showsIdentity("Sku17@3", watched)).isFalse();
     }
 
     @Test
