@@ -27,7 +27,7 @@ import java.lang.annotation.Target;
  *       that is found only after a commit is logged instead;
  *   <li>an {@link IllegalStateException} in a caller's open transaction, unless the thread holds the lock,
  *       or the method suspends that transaction and gets none of its entities;
- *   <li>an {@link IllegalArgumentException} if a part of the name is null, or has a text that differs
+ *   <li>an {@link IllegalArgumentException} if a part of the name is null, or is seen to differ
  *       between processes.
  * </ul>
  *
