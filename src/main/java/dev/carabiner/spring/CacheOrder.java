@@ -3,6 +3,7 @@ package dev.carabiner.spring;
 import java.lang.reflect.Method;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -67,9 +68,9 @@ final class CacheOrder {
 
     /** Without names, a {@code CacheResolver} may choose any cache. */
     private boolean meetsAReaderWithSync(CacheOperation write) {
-        for (Class<?> type : unsearched) {
-            searchForReaders(type);
-            unsearched.remove(type); // Only now, or another thread could decide without this type.
+        // A type leaves the set only after its search, or another thread could decide without it.
+        for (Iterator<Class<?>> types = unsearched.iterator(); types.hasNext(); types.remove()) {
+            searchForReaders(types.next());
         }
         Set<String> written = write.getCacheNames();
         return readWithSync.stream()
