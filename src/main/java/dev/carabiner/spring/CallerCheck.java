@@ -63,8 +63,8 @@ final class CallerCheck {
         if (!Propagations.suspendsInsideTheLock(call.getProxy(), method, type)) {
             throw new IllegalStateException(LockedMethod.describe(method)
                     + ": called in an open transaction, whose snapshot may be older than the lock"
-                    + " (expected: @WithLock on the outer method, which begins it, or the propagation REQUIRES_NEW;"
-                    + " tests may set " + ALLOW_IN_TRANSACTION + ")");
+                    + " (expected: @WithLock on the outer method too, for the same lock, or the propagation"
+                    + " REQUIRES_NEW on this method; tests may set " + ALLOW_IN_TRANSACTION + ")");
         }
         if (HAS_JPA && PersistenceContexts.manageAny(call.getArguments())) {
             throw new IllegalStateException(LockedMethod.describe(method)

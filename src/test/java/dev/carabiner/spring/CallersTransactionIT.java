@@ -104,7 +104,9 @@ final class CallersTransactionIT {
     @Test
     void joining_isRefused_unlessTheThreadHoldsTheLock() {
         Supplier<BlockingLease> call = () -> transactions.execute(open -> bank.joining(id));
-        assertThatThrownBy(call::get).hasMessageContainingAll("@WithLock on the outer method", "REQUIRES_NEW");
+        assertThatThrownBy(call::get)
+                .hasMessageContainingAll(
+                        "@WithLock on the outer method", "the same lock", "REQUIRES_NEW on this method");
 
         LeasedLock lock = locks.asLock("callers/" + id);
         lock.lock();
