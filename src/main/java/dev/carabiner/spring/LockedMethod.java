@@ -61,7 +61,7 @@ record LockedMethod(List<Lock> locks) {
         }
     }
 
-    /** Whether the method or its class has the annotation: directly, through another one, or by inheritance. */
+    /** Whether this method, or this class, has the annotation: directly, through another one, or by inheritance. */
     static boolean isAnnotated(AnnotatedElement element) {
         return annotationsOf(element).isPresent(WithLock.class);
     }
