@@ -86,6 +86,7 @@ record LockedMethod(List<Lock> locks) {
             Method specific = AopUtils.getMostSpecificMethod(called, type);
             requireProxyable(specific, type);
             requireBlocking(specific, type);
+            // The first always counts, because processes of 0.5.0 take that lock alone.
             return new LockedMethod(all.stream()
                     .filter(one -> one.equals(all.get(0)) || all.stream().noneMatch(other -> overrides(other, one)))
                     .map(annotation -> lock(annotation, placeholders))
@@ -123,9 +124,9 @@ record LockedMethod(List<Lock> locks) {
         return MergedAnnotations.from(element, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY);
     }
 
-    private static boolean overrides(MergedAnnotation<WithLock> one, MergedAnnotation<WithLock> other) {
-        Class<?> subtype = source(one).getDeclaringClass();
-        Class<?> supertype = source(other).getDeclaringClass();
+    private static boolean overrides(MergedAnnotation<WithLock> lower, MergedAnnotation<WithLock> upper) {
+        Class<?> subtype = source(lower).getDeclaringClass();
+        Class<?> supertype = source(upper).getDeclaringClass();
         return subtype != supertype && supertype.isAssignableFrom(subtype);
     }
 

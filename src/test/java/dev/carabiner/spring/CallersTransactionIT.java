@@ -18,9 +18,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
@@ -32,15 +33,24 @@ import org.springframework.transaction.support.TransactionTemplate;
 /** Annotated calls while the caller has a transaction. */
 @Tag("core")
 @ExtendWith(SharedMembers.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class CallersTransactionIT {
-    private static AnnotationConfigApplicationContext context;
+    private final AnnotationConfigApplicationContext context;
+    private final Bank bank;
+    private final BlockingLocks locks;
+    private final TransactionTemplate transactions;
+    private final EntityManager entities;
+    private final Database.Rows rows;
+    private String id;
 
-    private final Bank bank = context.getBean(Bank.class);
-    private final BlockingLocks locks = context.getBean(BlockingLocks.class);
-    private final TransactionTemplate transactions = context.getBean(TransactionTemplate.class);
-    private final EntityManager entities = context.getBean(EntityManager.class);
-    private final Database.Rows rows = context.getBean(Database.Rows.class);
-    private final String id = rows.open();
+    CallersTransactionIT(ThreeMembers members) {
+        context = Contexts.start(members, Database.class, Bank.class, Listener.class);
+        bank = context.getBean(Bank.class);
+        locks = context.getBean(BlockingLocks.class);
+        transactions = context.getBean(TransactionTemplate.class);
+        entities = context.getBean(EntityManager.class);
+        rows = context.getBean(Database.Rows.class);
+    }
 
     record Paid(String id) {}
 
@@ -91,13 +101,13 @@ final class CallersTransactionIT {
         }
     }
 
-    @BeforeAll
-    static void start(ThreeMembers members) {
-        context = Contexts.start(members, Database.class, Bank.class, Listener.class);
+    @BeforeEach
+    void openAccount() {
+        id = rows.open();
     }
 
     @AfterAll
-    static void stop() {
+    void stop() {
         context.close();
     }
 
@@ -110,8 +120,11 @@ final class CallersTransactionIT {
 
         LeasedLock lock = locks.asLock("callers/" + id);
         lock.lock();
-        assertThat(call.get().token()).isEqualTo(lock.lease().token());
-        lock.unlock();
+        try {
+            assertThat(call.get().token()).isEqualTo(lock.lease().token());
+        } finally {
+            lock.unlock();
+        }
     }
 
     @Test

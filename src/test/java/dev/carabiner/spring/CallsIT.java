@@ -17,9 +17,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
@@ -42,20 +42,22 @@ import org.springframework.transaction.support.TransactionTemplate;
 @SuppressWarnings("try") // Some locks are only held, and never referenced.
 @Tag("core")
 @ExtendWith(SharedMembers.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class CallsIT {
-    private static AnnotationConfigApplicationContext context;
+    private final AnnotationConfigApplicationContext context;
+    private final Locked locked;
+    private final BlockingLocks locks;
+    private final TransactionTemplate transactions;
 
-    private final Locked locked = context.getBean(Locked.class);
-    private final BlockingLocks locks = context.getBean(BlockingLocks.class);
-    private final TransactionTemplate transactions = context.getBean(TransactionTemplate.class);
-
-    @BeforeAll
-    static void start(ThreeMembers members) {
+    CallsIT(ThreeMembers members) {
         context = Contexts.start(members, Features.class, Database.class, Locked.class);
+        locked = context.getBean(Locked.class);
+        locks = context.getBean(BlockingLocks.class);
+        transactions = context.getBean(TransactionTemplate.class);
     }
 
     @AfterAll
-    static void stop() {
+    void stop() {
         context.close();
     }
 

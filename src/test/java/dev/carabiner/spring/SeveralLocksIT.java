@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,11 +29,17 @@ import org.springframework.core.annotation.AliasFor;
 @SuppressWarnings("try") // Some locks are only held, and never referenced.
 @Tag("core")
 @ExtendWith(SharedMembers.class)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class SeveralLocksIT {
-    private static AnnotationConfigApplicationContext context;
+    private final AnnotationConfigApplicationContext context;
+    private final Transfers transfers;
+    private final BlockingLocks locks;
 
-    private final Transfers transfers = context.getBean(Transfers.class);
-    private final BlockingLocks locks = context.getBean(BlockingLocks.class);
+    SeveralLocksIT(ThreeMembers members) {
+        context = Contexts.start(members, Transfers.class);
+        transfers = context.getBean(Transfers.class);
+        locks = context.getBean(BlockingLocks.class);
+    }
 
     @Retention(RUNTIME)
     @WithLock(value = "several/#{#from}", waitFor = "1m")
@@ -107,13 +113,8 @@ final class SeveralLocksIT {
         }
     }
 
-    @BeforeAll
-    static void start(ThreeMembers members) {
-        context = Contexts.start(members, Transfers.class);
-    }
-
     @AfterAll
-    static void stop() {
+    void stop() {
         context.close();
     }
 
