@@ -45,7 +45,7 @@ final class WithLockIT {
 
     /** The libraries whose versions differ between Boot 3.5 and 4. Spring Retry has one for both. */
     private static final Predicate<String> OF_SPRING_BOOT = Pattern.compile(
-                    "\\W(springframework(?!.retry)|hibernate|jboss|jakarta|commons-logging)\\W")
+                    "\\Worg.(springframework(?!.retry)|hibernate|jboss)\\W|jakarta\\.[\\w.]+-api|commons-logging")
             .asPredicate();
 
     /** Fewer than the ten connections of a pool, of which each waiter keeps one with open-in-view. */
