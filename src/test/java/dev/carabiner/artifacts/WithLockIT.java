@@ -121,7 +121,7 @@ final class WithLockIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"with-lock", "with-lock-3"})
-    void application_withOpenInView_warnsOnceForEachMethod(String module) throws Exception {
+    void application_withOpenInView_warnsOnceForEachMethod_andKeepsItsToken(String module) throws Exception {
         try (ConsumerProcess application = application(module)) {
             bill("/fenced/1", CALLERS, application);
             bill("/cached/2", CALLERS, application);
@@ -130,6 +130,9 @@ final class WithLockIT {
             assertThat(application.text().lines().filter(line -> line.contains("@WithLock")))
                     .hasSize(2)
                     .allMatch(line -> line.matches(".*WARN.*Billing.bill: .*spring.jpa.open-in-view=false.*"));
+            assertThat(rows("SELECT id FROM orders WHERE token > 0"))
+                    .as("no stale entity wrote its token back")
+                    .containsExactly("1");
         }
     }
 
