@@ -32,6 +32,8 @@ final class SocketBacklog {
     private static final long SWEEP_DELAY_MILLIS = 1_000;
 
     private static final int SWEEP_LIMIT = 5_000;
+    /** More would delay the renewals in the urgent queue, when the waits of a burst end together. */
+    private static final int PROMOTED_WAIT_LIMIT = 20;
 
     private final BacklogBudget budget;
     private final IndexedQueue urgent = new IndexedQueue();
@@ -125,10 +127,10 @@ final class SocketBacklog {
     }
 
     /**
-     * Removes and returns the acquires that have queued too long. A wait is removed when its time
-     * has run out. Any other message is promoted past the waits after a second, because clients
-     * abandon a member whose response is overdue. But a try must not pass a wait for the same lock,
-     * so such a try is removed instead.
+     * Removes and returns the acquires that have queued too long. Other messages than waits are
+     * promoted past the waits after a second, because clients abandon a member whose response is
+     * overdue. A wait whose time has run out is promoted like a try, if few messages are ahead of it
+     * then. An acquire must not pass another for the same lock, so such a try or wait is removed.
      */
     List<QueuedMessage> sweep(long nowNanos) {
         if (waits == 0) {
@@ -136,25 +138,30 @@ final class SocketBacklog {
         }
         List<QueuedMessage> overdue = new ArrayList<>();
         Set<String> locksWithQueuedAcquire = new HashSet<>();
-        boolean onlyWaits = bytes == waitBytes;
         for (QueuedMessage message : all()) {
             long queued = message.queuedMillis(nowNanos);
             if (queued < SWEEP_DELAY_MILLIS || overdue.size() == SWEEP_LIMIT) {
                 continue;
             }
             boolean isWait = message.kind == Kind.WAIT;
-            if (isWait
-                    ? queued >= message.waitMillis
-                    : (message.isAcquire() && locksWithQueuedAcquire.contains(message.lock))) {
+            boolean isDue = !isWait || queued >= message.waitMillis;
+            boolean wouldOvertake = message.isAcquire() && locksWithQueuedAcquire.contains(message.lock);
+            if (isDue && (wouldOvertake || (isWait && !mayPromoteWait(message)))) {
                 remove(message);
                 overdue.add(message);
-            } else if (!isWait && ordinary.isFirstForItsLeases(message)) {
+            } else if (isDue && ordinary.isFirstForItsLeases(message)) {
                 promote(message);
-            } else if (!onlyWaits && message.isAcquire() && ordinary.messages.contains(message)) {
+            } else if (message.isAcquire() && ordinary.messages.contains(message)) {
                 locksWithQueuedAcquire.add(message.lock);
             }
         }
         return List.copyOf(overdue);
+    }
+
+    private boolean mayPromoteWait(QueuedMessage wait) {
+        return urgent.messages.size() < PROMOTED_WAIT_LIMIT
+                && ordinary.messages.contains(wait)
+                && ordinary.isFirstForItsLeases(wait);
     }
 
     /** Drops all messages, and gives their bytes back to the member. */

@@ -35,8 +35,6 @@ final class SocketIntake {
     private static final int REFUSAL_LIMIT = 500;
 
     private static final long REFUSAL_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
-    /** The time left to a wait, however late it is admitted: enough to be granted a free lock. */
-    private static final long MIN_WAIT_MILLIS = 500;
 
     private static final Set<String> CANCEL_FIELDS = Set.of("lock", "leaseId", "token");
 
@@ -158,8 +156,7 @@ final class SocketIntake {
         ParsedMessage message = parse(first.text);
         long queued = first.isAcquire() ? first.queuedMillis(System.nanoTime()) : 0;
         if (first.kind == Kind.WAIT) {
-            message.args()
-                    .put("wait", Math.max(Math.min(first.waitMillis, MIN_WAIT_MILLIS), first.waitMillis - queued));
+            message.args().put("wait", Math.max(1, first.waitMillis - queued)); // 0 would make it a try.
         }
         payAndBegin(message, new RequestAdmission(1, queued, first.cancelled));
     }

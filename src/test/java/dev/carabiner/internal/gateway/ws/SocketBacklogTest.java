@@ -45,13 +45,24 @@ class SocketBacklogTest {
     void sweep_endsWaitsAndLetsOthersPassWhereOrderAllows() {
         QueuedMessage waiting = added("lock.acquire", "a", "1", 60_000);
         QueuedMessage brief = added("lock.acquire", "b", "1", 10);
+        QueuedMessage briefForSameLock = added("lock.acquire", "a", "3", 10);
         QueuedMessage sameLock = added("lock.acquire", "a", "2", 0);
         QueuedMessage sameLease = added("lock.release", "a", "1", 0);
         QueuedMessage otherLock = added("lock.acquire", "c", "1", 0);
 
         assertThat(backlog.sweep(999_000_000)).isEmpty();
-        assertThat(backlog.sweep(1_000_000_000)).containsExactly(brief, sameLock);
-        assertThat(drained()).containsExactly(otherLock, waiting, sameLease);
+        assertThat(backlog.sweep(1_000_000_000)).containsExactly(briefForSameLock, sameLock);
+        assertThat(drained()).containsExactly(brief, otherLock, waiting, sameLease);
+    }
+
+    @Test
+    void sweep_waitsOfABurstEndTogether_promotesFewAndOnlyOnce() {
+        for (int i = 0; i < 100; i++) {
+            backlog.add(message("lock.acquire", "lock" + i, "1", 10));
+        }
+
+        assertThat(backlog.sweep(1_000_000_000)).hasSize(80);
+        assertThat(backlog.sweep(2_000_000_000)).hasSize(20);
     }
 
     private List<QueuedMessage> drained() {
