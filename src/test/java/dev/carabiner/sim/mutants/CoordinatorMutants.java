@@ -80,6 +80,16 @@ final class CoordinatorMutants {
                             "withdrawUntil(entry, replyDeadline(entry));",
                             "end(entry, new OperationFailure(ErrorCode.TIMEOUT, \"in time\"));")),
             Mutant.of(
+                    "a wait ends before its first reply",
+                    "A wait, however short, gets a lock that a try would get.",
+                    failing("LockCoordinatorTest#wait_shorterThanARoundTrip_getsAFreeLock"),
+                    edit(COORDINATOR, "if (entry.awaitsFirstReply()) {", "if (entry.attempts < 0) {")),
+            Mutant.of(
+                    "a wait is answered before grants resume",
+                    "A wait that ends in the reclaim period gets a lock that a try would get.",
+                    failing("LockCoordinatorTest#wait_endsInTheReclaimPeriod_getsAFreeLockBeforeALaterTry"),
+                    edit("Acquires", "HOLD_BACK_LIMIT_MILLIS = 2_000", "HOLD_BACK_LIMIT_MILLIS = -1")),
+            Mutant.of(
                     "the request of a caller that has gone stays",
                     "A request that its caller has abandoned is cancelled for it.",
                     edit(COORDINATOR, "giveUp(entry, gone);", "end(entry, gone);")),

@@ -1,5 +1,6 @@
 package dev.carabiner.sim.service;
 
+import dev.carabiner.sim.locks.ShortWaitCheck;
 import dev.carabiner.internal.lock.messages.ShardStateCodec;
 import dev.carabiner.internal.lock.rules.LockReply;
 import dev.carabiner.internal.values.LeaseId;
@@ -92,6 +93,7 @@ final class LockSimulation {
             new OrderCheck(),
             new PlaceCheck(),
             new SetCheck(),
+            new ShortWaitCheck(),
             new HeldAtLeastCheck(),
             new DowngradeCheck());
 
@@ -161,11 +163,14 @@ final class LockSimulation {
             cluster.applications().startClient();
         }
         Future<Void> rivalsServed = cluster.applications().startRivals();
+        SimulationTwins twins = new SimulationTwins(cluster);
 
         scheduler.world().runAfter(BULK_RENEWAL_DELAY, () -> cluster.anyRunning()
                 .filter(SimulationNode::hasJoined)
                 .ifPresent(node -> SimulationBulkRenewal.start(cluster.history(), node)));
+        twins.start();
         storm.rage();
+        twins.stop();
         calmNanos = scheduler.nowNanos();
         storm.end();
         cluster.applications().calmDown();

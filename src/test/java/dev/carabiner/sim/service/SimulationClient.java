@@ -198,7 +198,7 @@ final class SimulationClient {
     private long waitMillis() {
         return switch (random().nextInt(4)) {
             case 0 -> 0;
-            case 1 -> 100 + random().nextInt(900);
+            case 1 -> random().nextBoolean() ? 1 : 100 + random().nextInt(900);
             default -> 3_000 + random().nextInt(27_000);
         };
     }

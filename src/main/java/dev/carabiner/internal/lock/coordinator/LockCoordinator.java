@@ -260,7 +260,6 @@ public final class LockCoordinator {
     private void onAdmitted(PendingAcquire entry) {
         entry.apply(Transition.ADMIT);
         capacity.onAdmitted(entry.sinceNanos);
-        entry.wasDeferred = true;
         startTimer(entry);
         sendAcquire(entry, replyDeadline(entry));
         entry.leftBacklog.ifPresent(Promise::tryComplete);
@@ -384,7 +383,7 @@ public final class LockCoordinator {
             entry.apply(Transition.QUEUE);
             if (entry.redirected) {
                 finishRedirect(entry);
-            } else if (entry.wasDeferred && isOver(entry)) {
+            } else if (isOver(entry)) {
                 onWaitOver(entry);
             }
         } else if (reply instanceof LockReply.Refused refused) {
@@ -448,13 +447,11 @@ public final class LockCoordinator {
                 || entry.isIn(AcquirePhase.WITHDRAWING)) {
             return;
         }
-        boolean late = entry.awaitsFirstReply() && isOver(entry);
         // The reply with the ticket may have been lost. If the grant lapses, the wait needs the
         // ticket to return to its place.
         entry.ticket = Optional.of(push.ticket());
-        if (late) {
-            onWaitOver(entry);
-        } else {
+        // After the wait, the reply to the acquire decides: the grant may have come too late.
+        if (!entry.isIn(AcquirePhase.REQUESTING) || !isOver(entry)) {
             confirm(entry, push.token());
         }
     }
@@ -522,8 +519,8 @@ public final class LockCoordinator {
 
     private void onWaitOver(PendingAcquire entry) {
         if (entry.awaitsFirstReply()) {
-            // The lock may be free. Under lasting overload, each acquire is admitted just before
-            // the end of its wait, so withdrawing now would mean that nothing is ever granted.
+            // The lock may be free, and then a try would get it. The wait may be shorter than a round
+            // trip, or it may have been spent in the backlog.
             return;
         }
         if (entry.attempts == 0) {

@@ -46,7 +46,6 @@ final class PendingAcquire {
 
     // The backlog.
     Optional<AcquireBacklog.Node> node = Optional.empty();
-    boolean wasDeferred;
     /**
      * Completes when the acquire leaves the backlog, if later requests for its lease wait for that.
      */
@@ -144,9 +143,9 @@ final class PendingAcquire {
                 : CallTarget.acquire(shard, request.key());
     }
 
-    /** Whether it came from the backlog, and the owner has not yet replied if the lock is free. */
+    /** Whether the owner has yet to reply if the lock is free. */
     boolean awaitsFirstReply() {
-        return wasDeferred && phase == AcquirePhase.REQUESTING && ticket.isEmpty();
+        return phase == AcquirePhase.REQUESTING && ticket.isEmpty();
     }
 
     boolean isOverAt(long nowNanos) {

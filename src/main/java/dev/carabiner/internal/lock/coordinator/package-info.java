@@ -21,7 +21,8 @@
  *       owner is only slow, it retries no more than a {@link LossProbe}.
  *   <li>A backlog ends no lease. Only a {@link Window} of acquires is in flight, and renewals and
  *       releases pass the rest, by the ordering rule (see the page Architecture).
- *   <li>An acquire that was never sent never fails with {@code held} or {@code timeout}.
+ *   <li>An acquire fails with {@code timeout} only after an owner has queued it. So a wait, however
+ *       short, gets a lock that a try would get.
  *   <li>A caller's response comes from an attempt that was sent after that caller arrived.
  * </ul>
  */

@@ -433,7 +433,7 @@ public final class ShardLane {
                 "shard {0} lost at epoch {1}",
                 shard,
                 current.state().epoch());
-        List<AttemptId> pending = new ArrayList<>(current.soft().pendingTries());
+        List<AttemptId> pending = new ArrayList<>(current.soft().heldBackAttempts());
         step.replies().forEach(addressed -> pending.add(addressed.to()));
         stopServing(pending);
         claimIfOwner();
@@ -464,7 +464,7 @@ public final class ShardLane {
                     left.ifPresent(handover -> context.observer().shardHandedOver());
                     replyToSuccessor(left);
                     left.ifPresent(handoverInbox::add); // The ring may give the shard back before another claim.
-                    stopServing(current.soft().pendingTries());
+                    stopServing(current.soft().heldBackAttempts());
                     // If the ring gave the shard back meanwhile, this lane was still serving and
                     // ignored that. No other event would start the claim.
                     claimIfOwner();

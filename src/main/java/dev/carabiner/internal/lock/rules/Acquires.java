@@ -14,6 +14,9 @@ import java.util.function.Predicate;
  * or a limit does not allow, and grants or queues the rest.
  */
 final class Acquires {
+    /** A try gives up before this time, so a wait gains nothing by being held back for longer. */
+    private static final long HOLD_BACK_LIMIT_MILLIS = 2_000;
+
     private final Batch batch;
     private final SoftState soft;
     private final Grants grants;
@@ -27,8 +30,8 @@ final class Acquires {
     }
 
     /**
-     * Returns the reply to an acquire. Empty for a try during the reclaim period or the grace
-     * period: {@link #afterReclaimPeriod} replies to it later.
+     * Returns the reply to an acquire. Empty if the reply is held back during the reclaim period or
+     * the grace period: {@link #afterReclaimPeriod} replies later.
      */
     Optional<LockReply> acquire(LockCommand.Acquire command) {
         LeaseRequest request = command.request();
@@ -42,13 +45,13 @@ final class Acquires {
             return Optional.of(refused.get());
         }
         if (soft.areGrantsPaused() && !command.mayWait()) {
-            return deferTry(command);
+            return holdBack(command);
         }
         if (waiting.isPresent()) {
-            return Optional.of(retriedWait(waiting.get(), command));
+            return unlessHeldBack(command, retriedWait(waiting.get(), command));
         }
         if (soft.areGrantsPaused() || !grants.canGrantAtOnce(request)) {
-            return Optional.of(command.mayWait() ? queue(command) : heldByOthers(request));
+            return unlessHeldBack(command, command.mayWait() ? queue(command) : heldByOthers(request));
         }
         return Optional.of(grants.grant(command));
     }
@@ -214,18 +217,44 @@ final class Acquires {
         return grants.enqueue(request, ticket, waitedMillis, invocation);
     }
 
-    /** Holds a try back while grants are paused, because older waits may still be reclaimed. */
-    private Optional<LockReply> deferTry(LockCommand.Acquire command) {
-        if (soft.tries.size() >= batch.limits.waitersPerLock()) {
+    /**
+     * Holds the reply back while grants are paused, because older waits may still be reclaimed.
+     * Returns a refusal if that is not possible.
+     */
+    private Optional<LockReply> holdBack(LockCommand.Acquire command) {
+        if (soft.heldBack.size() >= batch.limits.waitersPerLock()) {
             return Optional.of(Refusals.tooMany("attempts during the reclaim period", batch.limits.waitersPerLock()));
         }
-        LockCommand.Acquire earlier = soft.tries.get(command.request().key());
+        LockCommand.Acquire earlier = soft.heldBack.get(command.request().key());
         if (earlier != null && !earlier.request().equals(command.request())) {
             return Optional.of(
                     Refusals.leaseIdInUse(earlier.request(), command.request(), "asked for with other arguments"));
         }
-        soft.tries.put(command.request().key(), command);
+        soft.heldBack.put(command.request().key(), command);
         return Optional.empty();
+    }
+
+    /**
+     * Holds the first reply to a wait back if grants are about to resume. Its coordinator would take
+     * {@code Queued} to mean that the lock is held, and withdraw a short wait, although a try would
+     * get the lock. The wait has its place in the queue meanwhile.
+     */
+    private Optional<LockReply> unlessHeldBack(LockCommand.Acquire command, LockReply reply) {
+        boolean heldBack = soft.areGrantsPaused()
+                && reply instanceof LockReply.Queued
+                && command.ticket().isEmpty()
+                && soft.graceMillis(batch.now.nanos()) <= HOLD_BACK_LIMIT_MILLIS
+                && !wouldDisplaceATry(command)
+                && holdBack(command).isEmpty();
+        return heldBack ? Optional.empty() : Optional.of(reply);
+    }
+
+    /** Whether another coordinator awaits the reply to a try under the same lease id. */
+    private boolean wouldDisplaceATry(LockCommand.Acquire wait) {
+        LockCommand.Acquire other = soft.heldBack.get(wait.request().key());
+        return other != null
+                && !other.mayWait()
+                && !other.origin().coordinator().equals(wait.origin().coordinator());
     }
 
     private LockReply queue(LockCommand.Acquire command) {
@@ -251,14 +280,14 @@ final class Acquires {
     }
 
     /**
-     * Grants to the reclaimed waits in the order of their tickets, then replies to the tries that
-     * arrived meanwhile.
+     * Grants to the reclaimed waits in the order of their tickets, then sends the replies that were
+     * held back.
      */
     void afterReclaimPeriod() {
         List.copyOf(soft.waits.lockNames()).forEach(grants::grantNext);
-        List<LockCommand.Acquire> tries = List.copyOf(soft.tries.values());
-        soft.tries.clear();
-        for (LockCommand.Acquire command : tries) {
+        List<LockCommand.Acquire> heldBack = List.copyOf(soft.heldBack.values());
+        soft.heldBack.clear();
+        for (LockCommand.Acquire command : heldBack) {
             acquire(command).ifPresent(reply -> batch.reply(command.origin(), reply));
         }
     }

@@ -117,7 +117,7 @@ public final class LockRules {
     }
 
     /**
-     * One handler per command. The reply is empty for a try that must wait for the end of the
+     * One handler per command. The reply is empty for an acquire that must wait for the end of the
      * reclaim period, and for commands that have none.
      */
     private record Dispatcher(

@@ -28,10 +28,10 @@ public final class SoftState {
     final TreeSet<LeaseTimer> deadlines = new TreeSet<>(LeaseTimer::byDueTime);
     final Tombstones tombstones;
     /**
-     * Tries that arrived while the shard grants nothing, in order of arrival. They wait for the end
-     * of the reclaim period.
+     * The tries and new waits that get their replies when grants resume, in order of arrival. The
+     * waits are in {@link #waits} too.
      */
-    final LinkedHashMap<LeaseKey, LockCommand.Acquire> tries = new LinkedHashMap<>();
+    final LinkedHashMap<LeaseKey, LockCommand.Acquire> heldBack = new LinkedHashMap<>();
 
     /** Locks whose next waiter fits, but needs room in the shard, confirms, or another step. */
     final LinkedHashSet<LockName> deferred = new LinkedHashSet<>();
@@ -283,7 +283,7 @@ public final class SoftState {
     }
 
     /** The attempts that will get no reply if this state is thrown away. */
-    public List<AttemptId> pendingTries() {
-        return tries.values().stream().map(LockCommand.Acquire::origin).toList();
+    public List<AttemptId> heldBackAttempts() {
+        return heldBack.values().stream().map(LockCommand.Acquire::origin).toList();
     }
 }

@@ -57,7 +57,7 @@ final class Terminations {
     }
 
     void forgetCoordinator(String coordinator) {
-        soft.tries.values().removeIf(command -> command.origin().coordinator().equals(coordinator));
+        soft.heldBack.values().removeIf(command -> command.origin().coordinator().equals(coordinator));
         List<Waiter> gone = new ArrayList<>();
         InvocationId last = new InvocationId(coordinator, Long.MAX_VALUE);
         soft.waits.forEach(waiter -> {
@@ -236,14 +236,13 @@ final class Terminations {
         return batch.find(key)
                 .map(HeldLease::request)
                 .or(() -> soft.waits.find(key).map(waiter -> waiter.request))
-                .or(() -> Optional.ofNullable(soft.tries.get(key)).map(LockCommand.Acquire::request))
+                .or(() -> Optional.ofNullable(soft.heldBack.get(key)).map(LockCommand.Acquire::request))
                 .map(LeaseRequest::subject)
                 .or(() -> soft.tombstones.findEnd(key).map(LeaseTombstone::subject));
     }
 
     /**
-     * Ends the lease, the wait and the try under this id. A wait and a try exist together if the
-     * same request was made again during the reclaim period.
+     * Ends the lease and the wait under this id, and refuses its acquire if that is held back.
      */
     private boolean terminate(LeaseKey key) {
         Optional<HeldLease> held = batch.find(key);
@@ -251,9 +250,9 @@ final class Terminations {
         Optional<Waiter> waiting = soft.waits.find(key);
         waiting.ifPresent(this::notifyCancelled);
         waiting.ifPresent(this::drop);
-        Optional<LockCommand.Acquire> tried = Optional.ofNullable(soft.tries.get(key));
-        tried.ifPresent(this::refuseTry);
-        return held.isPresent() || waiting.isPresent() || tried.isPresent();
+        Optional<LockCommand.Acquire> heldBack = Optional.ofNullable(soft.heldBack.get(key));
+        heldBack.ifPresent(this::refuseHeldBack);
+        return held.isPresent() || waiting.isPresent() || heldBack.isPresent();
     }
 
     /** Keeps the coordinators from reclaiming the wait at an owner that lacks the tombstone. */
@@ -274,10 +273,10 @@ final class Terminations {
         grantNextBehind(List.of(waiter));
     }
 
-    private void refuseTry(LockCommand.Acquire tried) {
-        LeaseKey key = tried.request().key();
-        soft.tries.remove(key);
-        batch.reply(tried.origin(), Refusals.lost(key, LeaseTombstone.End.CANCELLED));
+    private void refuseHeldBack(LockCommand.Acquire acquire) {
+        LeaseKey key = acquire.request().key();
+        soft.heldBack.remove(key);
+        batch.reply(acquire.origin(), Refusals.lost(key, LeaseTombstone.End.CANCELLED));
     }
 
     /**
@@ -295,10 +294,10 @@ final class Terminations {
         Optional<Waiter> waiting = soft.waits.find(key);
         Optional<Waiter> ownWait = waiting.filter(waiter -> waiter.givenUpBy(invocation, batch.now.nanos()));
         ownWait.ifPresent(this::drop);
-        Optional<LockCommand.Acquire> tried = Optional.ofNullable(soft.tries.get(key));
-        Optional<LockCommand.Acquire> ownTry =
-                tried.filter(other -> other.invocationId().isSameCoordinatorNoLaterThan(invocation));
-        ownTry.ifPresent(this::refuseTry);
+        Optional<LockCommand.Acquire> heldBack = Optional.ofNullable(soft.heldBack.get(key));
+        Optional<LockCommand.Acquire> ownHeldBack =
+                heldBack.filter(other -> other.invocationId().isSameCoordinatorNoLaterThan(invocation));
+        ownHeldBack.ifPresent(this::refuseHeldBack);
         Optional<LeaseTombstone> before = soft.tombstones.find(key);
         if (before.filter(end -> end.refuses(invocation)).isEmpty()) {
             // The acquire of this invocation may still be in flight.
@@ -306,8 +305,8 @@ final class Terminations {
                     before.map(end -> end.invocationsAnd(invocation)).orElse(List.of(invocation));
             soft.tombstones.add(LeaseTombstone.withdrawn(key, invocations, batch.now.nanos()));
         }
-        boolean stillExists = !held.equals(own) || !waiting.equals(ownWait) || !tried.equals(ownTry);
-        boolean ended = own.isPresent() || ownWait.isPresent() || ownTry.isPresent();
+        boolean stillExists = !held.equals(own) || !waiting.equals(ownWait) || !heldBack.equals(ownHeldBack);
+        boolean ended = own.isPresent() || ownWait.isPresent() || ownHeldBack.isPresent();
         return new LockReply.Cancelled(ended, stillExists, Optional.empty());
     }
 

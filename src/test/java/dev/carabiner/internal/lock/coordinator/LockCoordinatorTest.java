@@ -79,6 +79,82 @@ final class LockCoordinatorTest {
     }
 
     @Test
+    void wait_shorterThanARoundTrip_getsAFreeLock() {
+        cluster.delay(Duration.ofMillis(60));
+        Future<Grant> waiting = cluster.acquire("m2", "b", 1);
+        cluster.time.passMillis(130);
+        assertThat(waiting.succeeded()).isTrue();
+        assertThat(cluster.holders()).containsExactly("b");
+    }
+
+    @Test
+    void wait_shorterThanARoundTrip_timesOutOnAHeldLockAndLeavesNoWait() {
+        cluster.hold("m1", "a");
+        cluster.delay(Duration.ofMillis(60));
+        Future<Grant> waiting = cluster.acquire("m2", "b", 1);
+        cluster.time.passMillis(250);
+        assertThat(code(waiting)).isEqualTo(ErrorCode.TIMEOUT);
+        assertThat(cluster.member("m1").stats().queued()).isZero();
+    }
+
+    /** Kills the owner. The next one, m3, then waits in vain for the reclaims of m4. */
+    private static void failOver(LockTestCluster cluster) {
+        cluster.kill("m1");
+        cluster.kill("m4");
+        cluster.ring(2, List.of("m3"), List.of("m2", "m4"));
+    }
+
+    @Test
+    void wait_endsInTheReclaimPeriod_getsAFreeLockBeforeALaterTry() {
+        LockTestCluster four = LockTestCluster.served("m2", "m3", "m4");
+        failOver(four);
+        Future<Grant> waiting = four.acquire("m2", "b", 1);
+        four.time.passMillis(100);
+        Future<Grant> tried = four.acquire("m3", "c", 0);
+        four.time.passMillis(1_000);
+        assertThat(waiting.succeeded()).isTrue();
+        assertThat(code(tried)).isEqualTo(ErrorCode.HELD);
+    }
+
+    @Test
+    void wait_endsInTheReclaimPeriod_overtakesNoOlderWait() {
+        LockTestCluster four = LockTestCluster.served("m2", "m3", "m4");
+        four.hold("m1", "a");
+        Future<Grant> older = four.acquire("m2", "b", 60_000);
+        four.time.passMillis(50);
+        failOver(four);
+        Future<Grant> newer = four.acquire("m3", "c", 1);
+        Future<LockReply> released = four.release("m3", "a");
+        four.time.passMillis(1_000);
+        assertThat(released.succeeded()).isTrue();
+        assertThat(older.succeeded()).isTrue();
+        assertThat(code(newer)).isEqualTo(ErrorCode.TIMEOUT);
+    }
+
+    @Test
+    void wait_endsInAGraceThatATryOutlasts_getsAFreeLock() {
+        LockTestCluster cold = coldStart(1_500);
+        Future<Grant> waiting = cold.acquire("m2", "b", 1);
+        cold.time.passMillis(1_700);
+        assertThat(waiting.succeeded()).isTrue();
+    }
+
+    @Test
+    void wait_endsInAGraceThatNoTryOutlasts_timesOutAtOnce() {
+        LockTestCluster cold = coldStart(30_000);
+        Future<Grant> waiting = cold.acquire("m2", "b", 1);
+        cold.time.passMillis(100);
+        assertThat(code(waiting)).isEqualTo(ErrorCode.TIMEOUT);
+    }
+
+    private static LockTestCluster coldStart(long graceMillis) {
+        LockTestCluster cold = LockTestCluster.of("m2");
+        cold.add("m1", LockLimits.DEFAULT, Duration.ofMillis(graceMillis));
+        cold.ring(1, List.of("m1"), List.of("m2"));
+        return cold;
+    }
+
+    @Test
     void grant_pushIsLost_isRecoveredWithinTwoSecondsByPresenting() {
         cluster.hold("m1", "a");
         Future<Grant> waiting = queued("b", 30_000);

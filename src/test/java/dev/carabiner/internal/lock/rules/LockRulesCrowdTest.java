@@ -69,7 +69,7 @@ final class LockRulesCrowdTest {
     @Test
     void reclaimPeriod_whileAReclaimIsUnread_goesOn() {
         ShardBench next = bench.crashTo("m2", "slow");
-        next.say(waitFor(exclusive("newer")));
+        next.step(waitFor(exclusive("newer")));
         next.soft().unreadReclaims(1);
         assertThat(next.after(Duration.ofSeconds(1)).holders()).isEmpty();
 

@@ -161,7 +161,7 @@ final class LockRulesGrantTest {
     @Test
     void acquire_modeThatContradictsTheQueue_isAConflict() {
         ShardBench reclaiming = ShardBench.cold(LockLimits.DEFAULT, Duration.ofSeconds(1), java.util.Set.of());
-        reclaiming.say(waitFor(permits("a", 1, 5)));
+        reclaiming.step(waitFor(permits("a", 1, 5)));
         assertThat(refusal(reclaiming.say(waitFor(exclusive("b"))))).isEqualTo(Refusal.CONFLICT);
     }
 

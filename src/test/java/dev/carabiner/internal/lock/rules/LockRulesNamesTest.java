@@ -109,7 +109,7 @@ final class LockRulesNamesTest {
     void names_waitedForOnly_isThere() {
         // No request is granted during the reclaim period.
         ShardBench bench = ShardBench.cold(LockLimits.DEFAULT, java.time.Duration.ofSeconds(1), Set.of());
-        bench.say(Commands.waitFor(Commands.exclusive("b")));
+        bench.step(Commands.waitFor(Commands.exclusive("b")));
         assertThat(bench.holders()).isEmpty();
         assertThat(names(bench, "", "", 9)).isEqualTo(reply(false, "L"));
     }

@@ -101,7 +101,7 @@ final class LockRulesPropertyTest {
         }
 
         private void handOver() {
-            assertThat(soft.pendingTries()).containsExactlyInAnyOrderElementsOf(tries.keySet());
+            assertThat(soft.heldBackAttempts()).containsExactlyInAnyOrderElementsOf(tries.keySet());
             tries.clear();
             ShardState left = Ownership.handOver(state, soft, now()).withCommitId("left " + owners);
             left.verify();
@@ -159,7 +159,7 @@ final class LockRulesPropertyTest {
             }
             answers.keySet().forEach(tries::remove);
             // A try may lose its answer only if it was repeated or its coordinator is gone.
-            Set<AttemptId> pending = Set.copyOf(soft.pendingTries());
+            Set<AttemptId> pending = Set.copyOf(soft.heldBackAttempts());
             Set<LeaseKey> again = new HashSet<>();
             pending.forEach(origin -> again.add(tries.get(origin)));
             // The repeat may have come in this very step, and the reclaim period may have ended
@@ -289,7 +289,7 @@ final class LockRulesPropertyTest {
             assertThat(state.leases()).isEmpty();
             assertThat(soft.waiting()).isZero();
             assertThat(soft.timers).isEmpty();
-            assertThat(soft.tries).isEmpty();
+            assertThat(soft.heldBack).isEmpty();
         }
 
         private static List<LeaseId> ids() {

@@ -109,8 +109,9 @@ final class OwnershipTest {
         bench.say(tryFor(exclusive("a")));
         bench.after(Duration.ofSeconds(8));
         ShardBench next = bench.handOverWithoutMessageTo("m2", "d");
-        assertThat(ticket(next.say(waitFor(exclusive(new LockName("other"), "x", 1_000)))))
-                .isEqualTo(new Ticket(EPOCH + 1, 1));
+        assertThat(next.soft().awaitsReclaims()).isTrue();
+        assertThat(placeAt(next)).isEqualTo(new Ticket(EPOCH + 1, 1));
+        next.step(withdraw("b", Commands.COORDINATOR, 1));
         next.run(Duration.ofMillis(2_002));
         assertThat(next.holders()).isEmpty();
     }
@@ -148,7 +149,7 @@ final class OwnershipTest {
     @Test
     void handOver_whileReclaiming_grantsToTheWaitsThatCameAlong() {
         ShardBench reclaiming = bench.crashTo("m2", "d", "silent");
-        reclaiming.say(waitFor(exclusive("b"), "d", 1));
+        reclaiming.step(waitFor(exclusive("b"), "d", 1));
         ShardBench next = reclaiming.handOverTo("m3", "d", "silent");
         // No request comes any more, so the owner itself must notice that the lock is free.
         next.run(RECLAIM_PERIOD);
@@ -180,7 +181,7 @@ final class OwnershipTest {
         // without that lease.
         LockName other = new LockName("other");
         ShardBench next = bench.crashTo("m2", "d", "e");
-        next.say(waitFor(exclusive(other, "new", 5_000), "e", 1));
+        next.step(waitFor(exclusive(other, "new", 5_000), "e", 1));
         next.step(reclaim("e"));
         next.step(reclaim("d", waiting(exclusive(other, "old", 5_000), 2, old)));
         LockView view = ((LockReply.Document) next.say(new LockCommand.Get(Commands.from("x"), other))).view();
@@ -191,8 +192,8 @@ final class OwnershipTest {
     @Test
     void reclaimPeriod_anOlderWaitOfAnotherMode_endsTheNewcomers() {
         ShardBench next = bench.crashTo("m2", "d", "silent");
-        next.say(waitFor(Commands.permits("new", 1, 3), "e", 1));
-        next.say(waitFor(Commands.permits("newer", 1, 3), "e", 2));
+        next.step(waitFor(Commands.permits("new", 1, 3), "e", 1));
+        next.step(waitFor(Commands.permits("newer", 1, 3), "e", 2));
         LockStep step = next.step(reclaim("d", waiting(exclusive("old"), 1, new Ticket(EPOCH, 1))));
         assertThat(step.pushes())
                 .extracting(push -> ((Push.WaitEnded) push).key())
@@ -204,7 +205,7 @@ final class OwnershipTest {
     @Test
     void reclaimPeriod_anOlderAcquireOfAnotherMode_endsTheNewcomers() {
         ShardBench next = bench.crashTo("m2", "silent");
-        next.say(waitFor(Commands.permits("new", 1, 3), "e", 1));
+        next.step(waitFor(Commands.permits("new", 1, 3), "e", 1));
         next.say(Commands.waitAgain(exclusive("old"), new Ticket(EPOCH, 1)));
         next.run(RECLAIM_PERIOD);
         assertThat(next.holders()).containsExactly("old");
@@ -226,11 +227,11 @@ final class OwnershipTest {
     void reclaimPeriod_triesWaitItOutAndAreAnsweredOnce() {
         ShardBench next = bench.crashTo("m2", "d");
         assertThat(next.step(tryFor(exclusive("a"))).replies()).isEmpty();
-        assertThat(next.soft().pendingTries()).containsExactly(Commands.from(Commands.COORDINATOR));
+        assertThat(next.soft().heldBackAttempts()).containsExactly(Commands.from(Commands.COORDINATOR));
         LockStep step = next.step(reclaim("d"));
         assertThat(step.replies())
                 .containsExactly(new LockStep.AddressedReply(Commands.from(Commands.COORDINATOR), next.granted(1)));
-        assertThat(next.soft().pendingTries()).isEmpty();
+        assertThat(next.soft().heldBackAttempts()).isEmpty();
     }
 
     @Test
@@ -299,9 +300,22 @@ final class OwnershipTest {
     }
 
     @Test
+    void reclaimPeriod_aNewWait_getsItsReplyAtTheEnd() {
+        ShardBench next = bench.crashTo("m2", "silent");
+        assertThat(next.step(waitFor(exclusive("a"), "d", 1), waitFor(exclusive("b"), "e", 1))
+                        .replies())
+                .isEmpty();
+        LockStep end = next.after(RECLAIM_PERIOD).step();
+        assertThat(end.replies())
+                .extracting(LockStep.AddressedReply::reply)
+                .containsExactly(next.granted(1), new LockReply.Queued(new Ticket(EPOCH + 1, 2)));
+        assertThat(end.changes()).extracting(LockChange::cause).containsExactly(LockChange.Cause.GRANTED);
+    }
+
+    @Test
     void reclaimPeriod_aTryUnderTheIdOfAWait_isAnsweredWhenTheLockIsTaken() {
         ShardBench next = bench.crashTo("m2", "silent");
-        next.say(waitFor(exclusive("a"), "d", 1));
+        next.step(waitFor(exclusive("a"), "d", 1));
         assertThat(next.step(tryFor(exclusive("a"), "e", 1)).replies()).isEmpty();
         assertThat(next.after(RECLAIM_PERIOD).step().replies())
                 .extracting(LockStep.AddressedReply::reply)
@@ -422,7 +436,8 @@ final class OwnershipTest {
     }
 
     private static Ticket placeAt(ShardBench owner) {
-        return ((LockReply.Queued) owner.say(waitFor(exclusive("b")))).ticket();
+        owner.step(waitFor(exclusive("b")));
+        return owner.soft().waits.find(Commands.key("b")).orElseThrow().ticket;
     }
 
     @Test
