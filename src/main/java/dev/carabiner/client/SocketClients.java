@@ -2,6 +2,7 @@ package dev.carabiner.client;
 
 import dev.carabiner.internal.ports.Ticker;
 import dev.carabiner.internal.vertx.RereadTls;
+import dev.carabiner.internal.vertx.WebSocketClients;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.WebSocketClient;
@@ -25,7 +26,7 @@ final class SocketClients {
     private final ClientOptions options;
     private final Optional<RereadTls.Trust> trust;
     private final Optional<RereadTls.Identity> identity;
-    /** The least recently used comes first. Vert.x closes a client that is no longer referenced. */
+    /** The least recently used comes first. */
     private final Map<String, WebSocketClient> byHost = new LinkedHashMap<>(16, 0.75f, true);
 
     SocketClients(Vertx vertx, Ticker ticker, ClientOptions options) {
@@ -69,7 +70,7 @@ final class SocketClients {
                 .setClosingTimeout(1)
                 .setMaxFrameSize(RESPONSE_BYTES_LIMIT)
                 .setMaxMessageSize(RESPONSE_BYTES_LIMIT);
-        return vertx.createWebSocketClient(sockets);
+        return WebSocketClients.create(vertx, sockets);
     }
 
     Future<Void> close() {
