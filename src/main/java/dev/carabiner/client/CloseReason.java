@@ -28,7 +28,16 @@ record CloseReason(int code, String text) {
 
     private static final int FORBIDDEN = 4403;
 
+    /** More characters than any reason of a member, or of TLS, has. */
+    private static final int TEXT_LIMIT = 1_000;
+
     static final CloseReason LEAVING = new CloseReason(GOING_AWAY, "the member is leaving");
+    static final CloseReason NO_CREDENTIAL = new CloseReason(UNAUTHENTICATED, "the member requires a credential");
+
+    /** Keeps a foreign text fit for a log. */
+    static String printable(String text) {
+        return BadRequests.printable(text, TEXT_LIMIT);
+    }
 
     /** A connection that broke, or was cut. */
     static CloseReason broken(String text) {
@@ -45,10 +54,9 @@ record CloseReason(int code, String text) {
                 default -> broken(text);
             };
         }
-        String outcome = BadRequests.printable(String.valueOf(cause.getMessage()));
+        String outcome = printable(String.valueOf(cause.getMessage()));
         // If a certificate was not accepted, only the innermost cause says what was wrong with it.
-        return broken(
-                cause instanceof SSLException ? outcome + ": " + BadRequests.printable(innermost(cause, 10)) : outcome);
+        return broken(cause instanceof SSLException ? outcome + ": " + printable(innermost(cause, 10)) : outcome);
     }
 
     /**
@@ -72,7 +80,7 @@ record CloseReason(int code, String text) {
     private static String reason(Buffer body) {
         try {
             JsonObject error = OwnJson.object(body).getJsonObject("error", new JsonObject());
-            return ": " + BadRequests.printable(error.getString("message", "no reason given"));
+            return ": " + printable(error.getString("message", "no reason given"));
         } catch (RuntimeException notOurs) {
             return ""; // The body may be a proxy's error page.
         }

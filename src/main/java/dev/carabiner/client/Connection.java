@@ -319,13 +319,13 @@ final class Connection implements MemberSocket.Listener {
                 frame = bytes;
             }
             if (Boolean.FALSE.equals(event.data().getValue("authenticated"))) {
+                if (!up) {
+                    from.end(CloseReason.NO_CREDENTIAL); // No welcome will come.
+                    return;
+                }
                 user.failed(
                         ClientState.UNAUTHENTICATED,
                         new OperationFailure(ErrorCode.UNAUTHENTICATED, from.address() + " requires a credential"));
-                if (user.owner().isPresent()) {
-                    leave("it requires a credential"); // No welcome will come.
-                    return;
-                }
             }
             if (event.name().equals(Discovery.WELCOME)) {
                 welcomed(from, event.data());

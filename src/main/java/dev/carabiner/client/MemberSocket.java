@@ -2,7 +2,6 @@ package dev.carabiner.client;
 
 import dev.carabiner.internal.base.timing.PeerSilence;
 import dev.carabiner.internal.ports.Ticker;
-import dev.carabiner.internal.protocol.BadRequests;
 import dev.carabiner.internal.vertx.Channels;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
@@ -150,7 +149,7 @@ final class MemberSocket {
 
     private static CloseReason closeReason(@Nullable Short code, @Nullable String reason) {
         return new CloseReason(
-                code == null ? CloseReason.NO_CODE : code, reason == null ? "closed" : BadRequests.printable(reason));
+                code == null ? CloseReason.NO_CODE : code, reason == null ? "closed" : CloseReason.printable(reason));
     }
 
     private void onText(String text) {

@@ -206,7 +206,9 @@ final class ReconnectingSocket {
     }
 
     private String noResponse() {
-        return "no member responded in time" + lastCloseReason();
+        return states.current() == ClientState.UNAUTHENTICATED
+                ? "a member has refused the credential: " + states.reason()
+                : "no member responded in time" + lastCloseReason();
     }
 
     /** Registers a listener that runs on the context of the caller. */

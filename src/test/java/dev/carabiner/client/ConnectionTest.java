@@ -5,12 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.internal.holder.lease.ClientOwner;
-import dev.carabiner.internal.holder.lease.HolderContext;
-import dev.carabiner.internal.holder.lease.LockLink;
 import dev.carabiner.internal.ports.ManualTime;
 import dev.carabiner.internal.protocol.LeavingEvent;
 import io.vertx.core.Context;
-import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
@@ -147,16 +144,6 @@ final class ConnectionTest {
         });
 
         assertThat(ended.get()).isEqualTo(!owned && !neverGivesUp);
-    }
-
-    private static final class ApprovingOwner implements ClientOwner {
-        @Override
-        public void takeLink(HolderContext context, LockLink link) {}
-
-        @Override
-        public Future<Void> approve(String cluster) {
-            return Future.succeededFuture();
-        }
     }
 
     private class AwaitingUser implements Connection.User {

@@ -57,9 +57,14 @@ public final class BadRequests {
 
     /** The first 64 characters of a text, with those replaced that disturb a terminal or log. */
     public static String printable(String text) {
-        boolean cut = text.length() > SHOWN_LIMIT;
+        return printable(text, SHOWN_LIMIT);
+    }
+
+    /** The same with another limit, for a text that is a sentence and not a value. */
+    public static String printable(String text, int limit) {
+        boolean cut = text.length() > limit;
         // If the cut splits a surrogate pair, the remaining half is replaced as unprintable.
-        String head = cut ? text.substring(0, SHOWN_LIMIT) : text;
+        String head = cut ? text.substring(0, limit) : text;
         StringBuilder shown = new StringBuilder(head.length() + 1);
         head.codePoints().map(c -> prints(c) ? c : 0xFFFD).forEach(shown::appendCodePoint);
         return cut ? shown.append('…').toString() : shown.toString();
