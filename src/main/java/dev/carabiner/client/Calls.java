@@ -20,6 +20,12 @@ import java.util.function.Predicate;
 
 /** The pending calls, oldest first. Pure; owned by the context of the link. */
 final class Calls {
+    /**
+     * How long an acquire outlasts its wait while no call for a lease is served. That leaves time for
+     * the failover from a stuck member at 4 s. Checked every 200 ms, it keeps the promise of 5 s.
+     */
+    static final Duration UNSERVED_TIMEOUT = Duration.ofMillis(4_700);
+
     private final int limit;
     private final int waitLimit;
     private final Map<Long, Request> pending = new LinkedHashMap<>();
@@ -40,6 +46,9 @@ final class Calls {
 
     /** When a member last granted, renewed or released a lease. */
     private OptionalLong servedNanos = OptionalLong.empty();
+
+    /** When the lock service last decided a call, also by a refusal; at first, when the client connected. */
+    private OptionalLong decidedNanos = OptionalLong.empty();
 
     private record WaitEnd(long nanos, long id) implements Comparable<WaitEnd> {
         @Override
@@ -158,6 +167,9 @@ final class Calls {
         if (call == null) {
             return Optional.empty();
         }
+        if (call.isServedBy(refusal.code())) {
+            decidedNanos = OptionalLong.of(nowNanos);
+        }
         Optional<Duration> pause = call.pauseAfter(refusal, nowNanos);
         if (pause.isEmpty()) {
             return remove(id);
@@ -230,9 +242,30 @@ final class Calls {
         return over.stream().flatMap(id -> remove(id).stream()).toList();
     }
 
-    /** Removes a call only if it is a renewal. */
-    Optional<Request> removeRenewal(long id) {
-        return renewals.containsKey(id) ? remove(id) : Optional.empty();
+    /** Removes and returns the user's own acquires that have outlasted {@link #UNSERVED_TIMEOUT}. */
+    List<Request> removeUnservedAt(long nowNanos) {
+        if (nowNanos - decidedNanos.orElse(nowNanos) <= UNSERVED_TIMEOUT.toNanos()) {
+            return List.of();
+        }
+        List<Long> over = byWaitEnd.entrySet().stream()
+                .takeWhile(call -> call.getValue().isLateAt(nowNanos, UNSERVED_TIMEOUT))
+                .filter(call -> call.getValue().acquiresDirectly())
+                .map(call -> call.getKey().id())
+                .toList();
+        return over.stream().flatMap(id -> remove(id).stream()).toList();
+    }
+
+    void onFirstConnection(long nowNanos) {
+        decidedNanos = OptionalLong.of(nowNanos);
+    }
+
+    /** Removes a call that has succeeded on the abandoned socket, but only if it is a renewal. */
+    Optional<Request> removeRenewal(long id, long nowNanos) {
+        if (!renewals.containsKey(id)) {
+            return Optional.empty();
+        }
+        decidedNanos = OptionalLong.of(nowNanos);
+        return remove(id);
     }
 
     /** Removes a call that has succeeded; empty if it was removed before. */
@@ -240,6 +273,9 @@ final class Calls {
         Optional<Request> served = remove(id);
         if (served.filter(call -> call.acquires() || call.isUrgent()).isPresent()) {
             servedNanos = OptionalLong.of(nowNanos);
+        }
+        if (served.filter(Request::isForLease).isPresent()) {
+            decidedNanos = OptionalLong.of(nowNanos);
         }
         return served;
     }

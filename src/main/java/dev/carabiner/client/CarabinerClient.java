@@ -220,16 +220,19 @@ public final class CarabinerClient {
      * either, and fail with {@code internal} then. A counter call that a member has refused without
      * effect is sent again for up to 6 s.
      *
-     * <p>The client adds a {@code leaseId} to a {@code lock.acquire} that has none.
-     * {@code onClose: release} takes effect at {@link #close} and when the process ends, as long as
+     * <p>A {@code lock.acquire} fails with {@code unavailable} at most 5 s after its wait while none of
+     * this client's lock requests is served, and 2 s after it without a connection. If it has no
+     * {@code leaseId}, the client adds one, and then cancels it in the background. If it has yours,
+     * retry it with the same one, or cancel it.
+     *
+     * <p>{@code onClose: release} takes effect at {@link #close} and when the process ends, as long as
      * the client still uses the socket over which it acquired the lease. After a change of sockets
      * the lease lasts until the end of its time to live.
      *
      * @param args the arguments, which are copied; optional ones may be left out
      * @return the result. Fails with an {@link dev.carabiner.OperationFailure}: with a member's
-     *     error; {@code unavailable} if no member responded within the wait plus 10 s, or plus 2 s
-     *     for an acquire without a connection (the outcome is then unknown: retry the call with the
-     *     same {@code leaseId}, or cancel it); {@code too_many} if {@link ClientOptions#inFlight}
+     *     error; {@code unavailable} if no member responded within the wait plus 10 s (the outcome
+     *     is then unknown); {@code too_many} if {@link ClientOptions#inFlight}
      *     calls are pending already; {@code too_large} if the request is longer than
      *     {@link ClientOptions#frame}; {@code bad_request} if {@code args} have no JSON form. If a
      *     member has refused a retry, {@code details} has {@code repeated: true}: an earlier

@@ -72,6 +72,7 @@ final class ReconnectingSocket {
     private final Watcher watcher;
     private final AddressRotation rotation;
     private final OwnerMove move;
+    private final AbandonedAcquires abandoned;
     private Optional<Connection> connection = Optional.empty();
     private Optional<OperationFailure> over = Optional.empty();
 
@@ -121,6 +122,7 @@ final class ReconnectingSocket {
                 vertx,
                 (op, args, outcome) -> admit(new Request(op, args, ticker.nanoTime(), outcome), false),
                 this::dispatch);
+        this.abandoned = new AbandonedAcquires(ticker, timers, request -> admit(request, false));
         this.rotation = rotation;
     }
 
@@ -272,7 +274,11 @@ final class ReconnectingSocket {
         long now = ticker.nanoTime();
         return response.completedBy(context, () -> {
             Request.Outcome outcome = watcher.following(op, own, polling, new CallerOutcome(response));
-            admit(new Request(op, own, now, outcome), true);
+            Request request = new Request(op, own, now, outcome);
+            if (polling == Watcher.Polling.BY_WATCHER) {
+                request.markDirect();
+            }
+            admit(request, true);
         });
     }
 
@@ -404,6 +410,8 @@ final class ReconnectingSocket {
             calls.startOver();
             if (opened.future().isComplete()) {
                 reconnectedNanos = Optional.of(ticker.nanoTime());
+            } else {
+                calls.onFirstConnection(ticker.nanoTime());
             }
             sendBacklog();
             watcher.startAgain();
@@ -477,12 +485,16 @@ final class ReconnectingSocket {
         /** A holder counts from its call, so it does not matter which member has renewed the lease. */
         @Override
         public void onLateResult(ServerMessage.Result message) {
-            calls.removeRenewal(message.id()).ifPresent(call -> call.succeed(message.result()));
+            calls.removeRenewal(message.id(), ticker.nanoTime())
+                    .ifPresentOrElse(
+                            call -> call.succeed(message.result()), () -> abandoned.onLateResult(message.result()));
         }
 
         @Override
         public Boolean result(ServerMessage.Result message) {
-            calls.removeServed(message.id(), ticker.nanoTime()).ifPresent(call -> call.succeed(message.result()));
+            calls.removeServed(message.id(), ticker.nanoTime())
+                    .ifPresentOrElse(
+                            call -> call.succeed(message.result()), () -> abandoned.onLateResult(message.result()));
             return false;
         }
 
@@ -538,6 +550,7 @@ final class ReconnectingSocket {
         calls.removeOverAt(nowNanos).forEach(this::giveUp);
         // Sent later, they would have effects that nobody wants any more.
         outage().ifPresent(outage -> calls.removeWaitsOverAt(outage, nowNanos).forEach(this::giveUp));
+        calls.removeUnservedAt(nowNanos).forEach(this::giveUp);
         calls.resumeAt(nowNanos);
         sendBacklog(); // Messages may have waited for one that was given up.
         if (!opened.future().isComplete()) {
@@ -547,7 +560,7 @@ final class ReconnectingSocket {
 
     private void giveUp(Request call) {
         call.fail(unavailable(noResponse()));
-        call.cancelArgs().ifPresent(this::undo);
+        call.cancelArgs().ifPresent(abandoned::cancel);
     }
 
     private void checkConnecting(long nowNanos) {
@@ -577,10 +590,6 @@ final class ReconnectingSocket {
                 .orElse("");
     }
 
-    private void undo(JsonObject lease) {
-        admit(new Request(Op.LOCK_CANCEL.label(), lease, ticker.nanoTime(), Request.IGNORED), false);
-    }
-
     /**
      * Closes the link for good. Pending calls fail, members cancel the waits, and leases remain.
      */
@@ -598,6 +607,7 @@ final class ReconnectingSocket {
         member = Optional.empty();
         vertx.cancelTimer(tickTimer);
         watcher.close();
+        abandoned.close();
         calls.removeIf(call -> true).forEach(call -> call.fail(failure));
         connection.map(Connection::close).orElseGet(Future::succeededFuture).onComplete(done -> {
             opened.tryFail(failure);

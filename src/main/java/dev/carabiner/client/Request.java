@@ -49,15 +49,6 @@ final class Request {
     private static final String AFTER = "after";
     private static final String WAITED = "waited";
 
-    /** Ignores the result. */
-    static final Outcome IGNORED = new Outcome() {
-        @Override
-        public void succeeded(JsonObject result) {}
-
-        @Override
-        public void failed(OperationFailure failure) {}
-    };
-
     private final String op;
     private final JsonObject args;
     private final boolean hasCallersLeaseId;
@@ -69,6 +60,7 @@ final class Request {
     // Owned by the context of the link.
     private Optional<Long> sentNanos = Optional.empty();
     private boolean retried;
+    private boolean direct;
     private int length;
 
     /** Receives the outcome of a call, once. */
@@ -113,6 +105,27 @@ final class Request {
 
     boolean acquires() {
         return op.equals(Op.LOCK_ACQUIRE.label());
+    }
+
+    /** Records that the user has made this call, and no holder that limits its time over all retries. */
+    void markDirect() {
+        direct = true;
+    }
+
+    boolean acquiresDirectly() {
+        return direct && acquires();
+    }
+
+    /** Whether this call is about a lease, so that its success shows that the lock service works. */
+    boolean isForLease() {
+        return acquires() || isUrgent() || cancels();
+    }
+
+    /** Whether this error is a decision of the lock service, which then works too. */
+    boolean isServedBy(ErrorCode error) {
+        return error == ErrorCode.LOST
+                ? isForLease()
+                : acquires() && (error == ErrorCode.HELD || error == ErrorCode.TIMEOUT);
     }
 
     boolean isForEntity() {
@@ -350,7 +363,8 @@ final class Request {
     /**
      * The arguments of the {@code lock.cancel} that undoes this call, if the caller cannot do so.
      * If the client chose the lease id, the caller does not know it, and a lease granted under it
-     * would last until the end of its time to live.
+     * would last until the end of its time to live. A caller that has chosen the id may retry under it,
+     * or hold that lease already, so only the caller can cancel it.
      */
     Optional<JsonObject> cancelArgs() {
         if (hasCallersLeaseId || !isSent() || !(args.getValue("lock") instanceof String lock)) {

@@ -15,6 +15,7 @@
  *
  * <ul>
  *   <li>Each call ends: with a response, or with {@code unavailable} at most 10 s after its wait.
+ *       While no call for a lease is served, an acquire of {@link CarabinerClient#call} ends after 5 s.
  *   <li>If a socket ends, the client sends each pending call over the next one, with the same
  *       {@code leaseId} and the rest of its wait. So a call keeps its place in the queue, and the
  *       service grants nothing twice. It does not retry operations that must not happen twice:

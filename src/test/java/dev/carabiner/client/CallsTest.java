@@ -9,6 +9,7 @@ import dev.carabiner.internal.holder.lease.Outage;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,7 +22,7 @@ final class CallsTest {
     }
 
     private static Request request(String op, String lock) {
-        return new Request(op, new JsonObject().put("lock", lock), 0, Request.IGNORED);
+        return new Request(op, new JsonObject().put("lock", lock), 0, new IgnoredOutcome());
     }
 
     private void fill(String op, int count) {
@@ -62,7 +63,7 @@ final class CallsTest {
 
     @Test
     void removeOverAt_takesOnlyThoseWhoseWaitEndedLongAgo() {
-        Request endless = new Request("lock.acquire", JsonObject.of("wait", Long.MAX_VALUE), 0, Request.IGNORED);
+        Request endless = new Request("lock.acquire", JsonObject.of("wait", Long.MAX_VALUE), 0, new IgnoredOutcome());
         Request brief = request("lock.get");
         assertThat(List.of(calls.add(endless), calls.add(brief))).containsExactly(1L, 2L);
 
@@ -176,16 +177,69 @@ final class CallsTest {
     @Test
     void outage_endsOnlyTheAcquiresThatItHasOutlasted() {
         Calls open = new Calls(10);
-        Request tried = new Request("lock.acquire", new JsonObject(), 0, Request.IGNORED);
+        Request tried = new Request("lock.acquire", new JsonObject(), 0, new IgnoredOutcome());
         for (Request call : List.of(
                 tried,
-                new Request("lock.acquire", JsonObject.of("wait", 5_000), 0, Request.IGNORED),
-                new Request("lock.release", new JsonObject(), 0, Request.IGNORED))) {
+                new Request("lock.acquire", JsonObject.of("wait", 5_000), 0, new IgnoredOutcome()),
+                new Request("lock.release", new JsonObject(), 0, new IgnoredOutcome()))) {
             long unused = open.add(call);
         }
         Outage outage = new Outage(1_000_000_000L, "");
 
         assertThat(open.removeWaitsOverAt(outage, 2_999_999_999L)).isEmpty();
         assertThat(open.removeWaitsOverAt(outage, 3_000_000_000L)).containsExactly(tried);
+    }
+
+    private Request addDirect(String op, int waitMillis) {
+        Request direct = new Request(op, JsonObject.of("wait", waitMillis), 0, new IgnoredOutcome());
+        direct.markDirect();
+        assertThat(calls.add(direct)).isPositive();
+        return direct;
+    }
+
+    private List<Request> removeUnservedAt(long millis) {
+        return calls.removeUnservedAt(TimeUnit.MILLISECONDS.toNanos(millis));
+    }
+
+    @Test
+    void removeUnservedAt_takesOnlyDirectAcquires_countedFromTheWaitOrTheFirstConnection() {
+        Request tried = addDirect("lock.acquire", 0);
+        Request waiting = addDirect("lock.acquire", 3_000);
+        Request unused = addDirect("lock.release", 0);
+        fill("lock.acquire", 1);
+        assertThat(removeUnservedAt(5_000)).isEmpty();
+
+        calls.onFirstConnection(TimeUnit.SECONDS.toNanos(1));
+
+        assertThat(removeUnservedAt(5_700)).isEmpty();
+        assertThat(removeUnservedAt(5_701)).containsExactly(tried);
+        assertThat(removeUnservedAt(7_701)).containsExactly(waiting);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "lock.renew, , true",
+        "lock.cancel, , true",
+        "lock.get, , false",
+        "lock.acquire, HELD, true",
+        "lock.acquire, TIMEOUT, true",
+        "lock.release, LOST, true",
+        "lock.acquire, UNAVAILABLE, false",
+        "entity.request, TIMEOUT, false"
+    })
+    void removeUnservedAt_sparesAnAcquire_whileOtherLockRequestsAreServed(
+            String op, @Nullable ErrorCode error, boolean spared) {
+        calls.onFirstConnection(0);
+        Request unused = addDirect("lock.acquire", 0);
+        long other = calls.add(request(op));
+        long nowNanos = TimeUnit.SECONDS.toNanos(1);
+
+        assertThat(
+                        error == null
+                                ? calls.removeServed(other, nowNanos)
+                                : calls.removeRefused(other, new OperationFailure(error, "said"), nowNanos))
+                .isPresent();
+
+        assertThat(removeUnservedAt(5_000)).hasSize(spared ? 0 : 1);
     }
 }

@@ -20,7 +20,7 @@ public final class ClientQueues {
     public static List<LeaseOp> sendWindow(List<LeaseOp> arrivals) {
         SendWindow window = new SendWindow();
         for (int id = 0; id < arrivals.size(); id++) {
-            window.add(id, new Request(arrivals.get(id).op(), arrivals.get(id).args(), 0, Request.IGNORED));
+            window.add(id, new Request(arrivals.get(id).op(), arrivals.get(id).args(), 0, new IgnoredOutcome()));
         }
         List<LeaseOp> left = new ArrayList<>();
         for (Optional<Long> next = window.takeNext(); next.isPresent(); next = window.takeNext()) {

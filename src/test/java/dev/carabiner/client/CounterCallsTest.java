@@ -18,7 +18,7 @@ final class CounterCallsTest {
     private static final long SECOND_NANOS = 1_000_000_000;
 
     private final Calls calls = new Calls(100);
-    private final Request change = new Request("counter.add", JsonObject.of(), 0, Request.IGNORED);
+    private final Request change = new Request("counter.add", JsonObject.of(), 0, new IgnoredOutcome());
     private final long id = calls.add(change);
 
     @BeforeEach

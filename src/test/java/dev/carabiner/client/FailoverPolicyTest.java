@@ -25,7 +25,7 @@ final class FailoverPolicyTest {
     void risksLease_atAPausedMember_onlyWithALateRenewalOutsideABurst(
             String op, int count, boolean pong, long millis, boolean expected) {
         for (int i = 0; i < count; i++) {
-            long unused = calls.add(new Request(op, JsonObject.of("lock", "l" + i), 0, Request.IGNORED));
+            long unused = calls.add(new Request(op, JsonObject.of("lock", "l" + i), 0, new IgnoredOutcome()));
             calls.takeNext().orElseThrow().getValue().sent(0);
         }
         assertThat(silence.takePing(nanos(1_300))).isTrue();
@@ -43,8 +43,8 @@ final class FailoverPolicyTest {
     @CsvSource({"200, true", "201, false"})
     void risksLease_withALateBulkRenewal_onlyForFewLeases(int count, boolean expected) {
         JsonArray leases = new JsonArray(Collections.nCopies(count, JsonObject.of("lock", "a", "leaseId", "b")));
-        long unused = calls.add(
-                new Request("lock.renewAll", JsonObject.of("leases", leases, "timeout", 8_000), 0, Request.IGNORED));
+        long unused = calls.add(new Request(
+                "lock.renewAll", JsonObject.of("leases", leases, "timeout", 8_000), 0, new IgnoredOutcome()));
         calls.takeNext().orElseThrow().getValue().sent(0);
 
         assertThat(new FailoverPolicy(() -> true).risksLease(calls, false, nanos(6_000)))

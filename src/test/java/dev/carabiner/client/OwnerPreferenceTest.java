@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class OwnerPreferenceTest {
-    private static final Request RELEASE = new Request("lock.release", JsonObject.of(), 0, Request.IGNORED);
+    private static final Request RELEASE = new Request("lock.release", JsonObject.of(), 0, new IgnoredOutcome());
 
     private final OwnerPreference preference = new OwnerPreference(0);
 

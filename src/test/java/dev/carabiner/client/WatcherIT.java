@@ -96,7 +96,7 @@ final class WatcherIT {
     void readAgain_leavesOutATopicThatItsCallerReadsByItself() {
         hold("lock:orders/1", 6);
         JsonObject args = JsonObject.of("topics", JsonArray.of("lock:orders/1"));
-        answer(watcher.following("watch.start", args, Watcher.Polling.BY_CALLER, Request.IGNORED));
+        answer(watcher.following("watch.start", args, Watcher.Polling.BY_CALLER, new IgnoredOutcome()));
         hold("lock:orders/1", 7);
 
         watcher.readAgain();
@@ -108,7 +108,7 @@ final class WatcherIT {
 
     private void start(String... topics) {
         JsonObject args = new JsonObject().put("topics", new JsonArray(List.of(topics)));
-        answer(watcher.following("watch.start", args, Watcher.Polling.BY_WATCHER, Request.IGNORED));
+        answer(watcher.following("watch.start", args, Watcher.Polling.BY_WATCHER, new IgnoredOutcome()));
     }
 
     private void answer(Request.Outcome outcome) {
