@@ -14,15 +14,23 @@ const REFUSAL_LIMIT = 3;
 /** How late an answer must be for the client to probe, and how long the probe may take. */
 const PROBE_DELAY = 1_000;
 const PROBE_TIMEOUT = 3_000;
+const PROBE_INTERVAL = 500;
 
 /**
  * A request without an answer, which another member could take.
  *
  * @typedef {object} Unanswered
+ * @property {string} op
  * @property {number} at when it was called
  * @property {number} wait
  * @property {number} sentAt
  * @property {number} [timeout] how long a renewal has asked this member to wait for the owner
+ */
+
+/**
+ * @typedef {object} Load
+ * @property {Unanswered[]} sent
+ * @property {number} pending the number of requests, with those that wait to be sent. Each lease of a renewal counts
  */
 
 /**
@@ -32,8 +40,9 @@ const PROBE_TIMEOUT = 3_000;
  */
 export class FailoverPolicy {
   #sendProbe;
-  /** @type {{id: number, sentAt: number} | null} */
+  /** @type {number | null} The id of the probe without an answer. */
   #probe = null;
+  #probedAt = -Infinity;
   #failedProbes = 0;
   #inDoubt = false;
   #refusals = 0;
@@ -68,7 +77,7 @@ export class FailoverPolicy {
    * @param {boolean} noQuorum
    */
   heard(id, noQuorum) {
-    if (this.#probe !== null && id === this.#probe.id) {
+    if (this.#probe !== null && id === this.#probe) {
       this.#probe = null;
       this.#inDoubt = noQuorum;
       this.#failedProbes = noQuorum ? this.#failedProbes + 1 : 0;
@@ -81,44 +90,57 @@ export class FailoverPolicy {
   }
 
   /**
-   * Probes if the member is in doubt. Call this twice a second.
-   *
-   * @param {Unanswered[]} sent
-   * @param {number} pending the number of requests, with those that wait to be sent. Each lease of a renewal counts
+   * @param {Load} load
    * @param {number} now
-   * @returns {boolean} whether an answer is overdue
    */
-  check(sent, pending, now) {
-    // A member that works through a burst may be late.
-    const isLateBy = (/** @type {number} */ limit) => !(pending > UNREAD_LIMIT && now - this.#servedAt <= limit)
-      && sent.some(call => now - Math.max(call.sentAt, call.at + call.wait) > limit);
-    if (this.#sendProbe && !this.#probe && (this.#inDoubt || isLateBy(PROBE_DELAY))) {
-      this.#probe = { id: this.#sendProbe(), sentAt: now };
+  probeIfInDoubt(load, now) {
+    this.#inDoubt ||= this.#isLateBy(PROBE_DELAY, load, now);
+    if (this.#sendProbe && this.#inDoubt && this.#probe === null && now - this.#probedAt >= PROBE_INTERVAL) {
+      this.#probedAt = now;
+      this.#probe = this.#sendProbe();
     }
-    return isLateBy(this.#limits(now).late);
+  }
+
+  /**
+   * @param {Load} load
+   * @param {number} now
+   */
+  isOverdue(load, now) {
+    return this.#isLateBy(this.#limits(now).late, load, now);
   }
 
   /**
    * A member with a quorum is rarely to blame, so the try is not worth sending a burst again.
    *
-   * @param {Unanswered[]} sent
-   * @param {number} pending
-   * @param {number | null} pingedAt of a ping without an answer. By the time a paused member has woken and rejoined,
+   * @param {Load} load
+   * @param {boolean} seemsPaused whether even a ping has no answer. By the time such a member has woken and rejoined,
    *   a short lease is over
    * @param {number} now
    * @returns {boolean} whether a renewal should go to another member, while its lease has the time for that
    */
-  risksLease(sent, pending, pingedAt, now) {
+  risksLease({ sent, pending }, seemsPaused, now) {
     const isBurst = pending > UNREAD_LIMIT;
-    const isSuspect = this.#failedProbes > 0 || (!isBurst && pingedAt !== null && now - pingedAt >= PROBE_DELAY);
-    return sent.some(({ sentAt, timeout }) => timeout !== undefined
-      && (isSuspect ? now - sentAt >= PROBE_DELAY : !isBurst && now - sentAt >= timeout * 3 / 4));
+    const renewals = sent.filter(({ op }) => op === 'lock.renew' || op === 'lock.renewAll');
+    if (this.#failedProbes > 0 || (seemsPaused && !isBurst)) {
+      return renewals.some(({ sentAt }) => now - sentAt > PROBE_DELAY);
+    }
+    return !isBurst && renewals.some(({ sentAt, timeout = Infinity }) => now - sentAt >= timeout * 3 / 4);
+  }
+
+  /**
+   * @param {number} limit
+   * @param {Load} load
+   * @param {number} now
+   */
+  #isLateBy(limit, { sent, pending }, now) {
+    const worksThroughBurst = pending > UNREAD_LIMIT && now - this.#servedAt <= limit;
+    return !worksThroughBurst && sent.some(call => now - Math.max(call.sentAt, call.at + call.wait) > limit);
   }
 
   /** @param {number} now */
   #limits(now) {
     const isMerelySlow = this.#sendProbe !== null && this.#failedProbes < REFUSAL_LIMIT
-      && now - (this.#probe?.sentAt ?? now) < PROBE_TIMEOUT;
+      && (this.#probe === null || now - this.#probedAt < PROBE_TIMEOUT);
     return isMerelySlow ? SLOW_LIMITS : USUAL_LIMITS;
   }
 }

@@ -6,6 +6,7 @@ import { AT_MOST_ONCE, DrainingCalls } from './draining.js';
 import { FailoverPolicy, RENEW_TIMEOUT } from './failover.js';
 import { exactly, parseWithBigInts, unmarkNumbers } from './json.js';
 import { CredentialRefusals } from './refusals.js';
+import { Silence } from './silence.js';
 import { SendWindow } from './window.js';
 
 const SUBPROTOCOL = 'carabiner.v1';
@@ -20,11 +21,8 @@ const DRAIN_TIMEOUT = 15_000;
 const CONNECT_TIMEOUT = 5_000;
 /** The same for a member whose address the client has from another member. */
 const LEARNED_CONNECT_TIMEOUT = 2_000;
-/** How long a member may be silent before the client pings it. The second is for a member that owes an answer. */
-const PING_INTERVAL = 2_000;
-const ANSWER_DELAY = 500;
-/** How long a member may take to answer a ping before the client leaves it. */
-const PONG_TIMEOUT = 2_000;
+/** A stuck member is left after 4 s and up to two ticks. The next one must still have time to serve an acquire. */
+const TICK_INTERVAL = 100;
 /** How long after the end of its wait a request may be unanswered by all members. */
 const GIVE_UP_TIMEOUT = 10_000;
 /** The same for an acquire while there is no connection: time enough to move to another member. */
@@ -73,8 +71,7 @@ export class Link {
   #marksLostQuorum = false;
   /** That of the present socket, while it is up. */
   #window = null;
-  #heardAt = 0;
-  #pingedAt = null;
+  #silence = new Silence();
   #openedAt = 0;
   #failover = new FailoverPolicy(null);
   #takesTimeouts = false;
@@ -284,8 +281,7 @@ export class Link {
     if (socket !== this.#socket) {
       return;
     }
-    this.#heardAt = this.#clock.now();
-    this.#pingedAt = null;
+    this.#silence.heard(this.#clock.now());
     let message;
     try {
       message = JSON.parse(text);
@@ -622,12 +618,12 @@ export class Link {
     }
   }
 
-  /** Looks after the socket and the unanswered requests, twice a second. */
+  /** Looks after the socket and the unanswered requests. */
   #watch() {
     if (this.#ended) {
       return;
     }
-    this.#alarms.after(500, () => this.#watch());
+    this.#alarms.after(TICK_INTERVAL, () => this.#watch());
     const now = this.#clock.now();
     if (this.#up) {
       this.#watchSocket(now);
@@ -642,24 +638,28 @@ export class Link {
   }
 
   #watchSocket(now) {
-    const sent = [...this.#calls].filter(([id]) => !this.#window.holdsBack(id)).map(([, call]) => call);
-    const movable = sent.filter(call => isRepeatable(call) || UPKEEP.has(call.op));
-    const pending = [...this.#calls.values()].reduce((sum, call) => sum + (call.args?.leases?.length ?? 1), 0);
-    const overdue = this.#failover.check(movable, pending, now)
-      || (this.#addresses.hasOthers && this.#failover.risksLease(movable, pending, this.#pingedAt, now));
-    const owes = sent.some(call => now - Math.max(call.sentAt, call.at + call.wait) > ANSWER_DELAY);
-    if (overdue || (this.#pingedAt !== null && now - this.#pingedAt > PONG_TIMEOUT)) {
+    const load = this.#loadAt(now);
+    if (this.#silence.isGone(now) || this.#failover.isOverdue(load, now)
+      || (this.#addresses.hasOthers && this.#failover.risksLease(load, this.#silence.seemsPaused(now), now))) {
       this.#leave('the member is not responding');
-    } else if (now - this.#heardAt > (owes ? ANSWER_DELAY : PING_INTERVAL)) {
-      this.#ping();
+      return;
+    }
+    this.#failover.probeIfInDoubt(load, now);
+    if (this.#silence.takePing(now)) {
+      this.#sendPing();
     }
   }
 
-  #ping() {
-    if (this.#pingedAt === null) {
-      this.#pingedAt = this.#clock.now();
-      this.#sendPing();
-    }
+  /** @returns {import('./failover.js').Load} without the waits that go on, of which there may be thousands */
+  #loadAt(now) {
+    const load = { sent: [], pending: 0 };
+    this.#calls.forEach((call, id) => {
+      load.pending += call.args?.leases?.length ?? 1;
+      if (now > call.at + call.wait && !this.#window.holdsBack(id) && (isRepeatable(call) || UPKEEP.has(call.op))) {
+        load.sent.push(call);
+      }
+    });
+    return load;
   }
 
   #sendPing(op = 'ping') {
@@ -672,9 +672,7 @@ export class Link {
   hurry() {
     this.#addresses.settle();
     this.#alarms.wake();
-    if (this.#up) {
-      this.#ping();
-    } else if (this.#socket === null && !this.#asking) {
+    if (this.#socket === null && !this.#asking) {
       this.#cancelPause();
       this.#connect();
     }

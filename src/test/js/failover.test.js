@@ -35,10 +35,78 @@ async function pollFor(millis) {
   }
 }
 
+/** Lets time pass, and checks that the client dials the next member within this span of it. */
+async function movesBetween(earliest, latest) {
+  await time.pass(earliest);
+  assert.equal(members.sockets.length, 1);
+  await time.pass(latest - earliest);
+  assert.equal(members.sockets.length, 2);
+}
+
+const gapsOf = op => members.asked(op).slice(1).map(({ at }, index) => at - members.asked(op)[index].at);
+
 afterEach(async () => {
   const closed = client.close();
   await time.pass(15_000);
   await closed;
+});
+
+test('an idle client pings after 1.2 s of silence, and leaves after 3 s', async () => {
+  await connectTo({ ping: silent });
+  const heardAt = time.millis;
+
+  await movesBetween(3_000, 3_200);
+
+  assert.deepEqual(members.asked('ping').map(({ at }) => at - heardAt), [1_300]);
+});
+
+test('a member that takes 1.5 s for everything is not silent', async () => {
+  await connectTo({}, []);
+  const answer = members.answer.bind(members);
+  members.answer = request => setTimeout(() => answer(request), 1_500);
+
+  await time.pass(20_000);
+
+  assert.equal(members.sockets.length, 1);
+});
+
+for (const phase of [0, 1, 99, 250, 499]) {
+  test(`a stuck member is left soon after 4 s, for a call ${phase} ms after a tick`, async () => {
+    await connectTo({ 'lock.acquire': silent, 'cluster.health': silent });
+    await time.pass(phase);
+    const outcome = watched(client.locks.acquire('a', { ifAvailable: true }));
+
+    await movesBetween(4_000, 4_200);
+
+    assert.equal(outcome.value.held(), true);
+  });
+}
+
+test('a member is probed twice a second while a response is late', async () => {
+  await connectTo({ 'lock.get': silent, 'cluster.health': healthy });
+  const calledAt = time.millis;
+  watched(client.locks.get('a'));
+
+  await time.pass(3_000);
+
+  assert.equal(members.asked('cluster.health')[0].at - calledAt, 1_100);
+  assert.deepEqual(gapsOf('cluster.health'), [500, 500, 500]);
+});
+
+test('a late renewal without a timeout leaves a member at its first report of no quorum', async () => {
+  await connectTo({ 'lock.renew': silent, 'cluster.health': refusing });
+  const lease = await client.locks.acquire('a');
+  watched(lease.renew());
+
+  await movesBetween(1_000, 1_300);
+});
+
+test('a late renewal leaves a paused member of an older release 0.6 s after a ping', async () => {
+  await connectTo({ 'lock.renew': silent, ping: silent }, []);
+  const lease = await client.locks.acquire('a');
+  watched(lease.renew());
+
+  await movesBetween(1_800, 2_100);
 });
 
 for (const answer of [silent, refusing]) {
