@@ -15,7 +15,7 @@
 
 import { Addresses } from './addresses.js';
 import { Alarms, Clock, defaultHolder, DISPOSE, newLeaseId, tell, unavailable } from './base.js';
-import { Ending } from './lease.js';
+import { Ending, releaseLateGrant } from './lease.js';
 import { Link, MOVED } from './link.js';
 import { Locks, optionsOf } from './locks.js';
 import { leavePage } from './page.js';
@@ -86,7 +86,7 @@ export class Client {
     this.#link = new Link(addresses, options, clock, this.#alarms, {
       identified: ({ subject, scopes, expires }) => (this.identity = { subject, scopes, expires }),
       up: welcome => this.#up(welcome),
-      down: () => this.#context.acquisitions.forEach(acquisition => acquisition.watchOutage()),
+      tick: now => this.#context.acquisitions.forEach(acquisition => acquisition.giveUpIfLate(now)),
       event: (name, data) => this.#heard(name, data),
       state: (state, error) => this.#enter(state, error),
     });
@@ -107,7 +107,7 @@ export class Client {
     }
     const lease = { lock: args.lock, leaseId: newLeaseId() }; // Without an id, a repeat would take another lease.
     try {
-      return await this.#link.call(op, { ...args, ...lease });
+      return await this.#link.call(op, { ...args, ...lease }, { onLateGrant: late => releaseLateGrant(this.#context, late) });
     } catch (failure) {
       if (failure.code === 'unavailable' || failure.code === 'internal') {
         // The lock may have been granted, and the caller has no id with which to cancel it [L4].
@@ -129,7 +129,7 @@ export class Client {
   async request(entity, key, message, options = {}) {
     warnOfIgnored('request', options, ['wait', 'bigint']);
     const { wait, bigint } = options;
-    const { reply } = await this.#link.call('entity.request', { entity, key, message, wait }, bigint);
+    const { reply } = await this.#link.call('entity.request', { entity, key, message, wait }, { bigint });
     return reply;
   }
 

@@ -62,6 +62,16 @@ export class Ending {
   }
 }
 
+/**
+ * Releases a lease that nobody will use [L4].
+ *
+ * @param {object} context
+ * @param {{lock: string, leaseId: string, token: number, ttl: number}} granted
+ */
+export function releaseLateGrant(context, { lock, leaseId, token, ttl }) {
+  void new Ending(context, ttl, () => context.link.call('lock.release', { lock, leaseId, token }));
+}
+
 /** Whether the same request may succeed later. Of most of these failures, it is not known what has happened. */
 export function isPassing({ code }) {
   return code === 'unavailable' || code === 'internal' || code === 'too_many';
@@ -366,6 +376,8 @@ export class Acquisition {
   #leaseId = newLeaseId();
   #serial;
   #deadline;
+  /** When the wait of the caller ends. For a lock of a set, that may be over before this acquire begins. */
+  #waitEnd;
   #graceEnd;
   #attempt = 0;
   /** Whether the members may hold something under the present lease id. */
@@ -374,7 +386,6 @@ export class Acquisition {
   #token = null;
   #backoff = new Backoff(25, 500);
   #cancelTimer = () => {};
-  #cancelOutageTimer = () => {};
   #onAbort = () => this.#fail(this.#options.signal.reason, true);
 
   constructor(context, lock, options) {
@@ -384,23 +395,19 @@ export class Acquisition {
     this.#serial = ++context.lastSerial;
     const now = context.clock.now();
     this.#deadline = now + options.wait;
+    this.#waitEnd = options.waitEnd ?? this.#deadline;
     this.#graceEnd = now + Math.max(options.wait, ACQUIRE_TIMEOUT);
     /** Resolves with the lease. After a rejection the client holds nothing. */
     this.outcome = new Promise((resolve, reject) => Object.assign(this, { resolve, reject }));
     context.acquisitions.add(this);
     options.signal?.addEventListener('abort', this.#onAbort);
     this.#ask();
-    this.watchOutage();
   }
 
-  /** Tells the caller in time if the client has no connection, whatever step the acquire is at. */
-  watchOutage() {
-    this.#cancelOutageTimer();
-    const left = this.#context.link.outageLeft(this.#deadline);
-    if (left === 0) {
+  /** @param {number} now */
+  giveUpIfLate(now) {
+    if (this.#context.link.timeLeft(this.#waitEnd, now) === 0) {
       this.giveUp(unavailable('no member responded in time'));
-    } else if (left < Infinity) {
-      this.#cancelOutageTimer = this.#context.alarms.after(left, () => this.watchOutage());
     }
   }
 
@@ -430,7 +437,7 @@ export class Acquisition {
     const args = { lock: this.#lock, leaseId, wait, ttl, mode, permits, limit, holder, metadata, onClose, otherLimits, holding };
     let granted;
     try {
-      granted = await this.#context.link.call('lock.acquire', args);
+      granted = await this.#context.link.call('lock.acquire', args, { onLateGrant: late => this.#granted(late, sentAt) });
     } catch (failure) {
       if (attempt === this.#attempt && !this.#over) {
         this.#refused(failure, wait);
@@ -446,9 +453,7 @@ export class Acquisition {
       return; // The answer to a repeat. The caller has this lease already.
     }
     if (this.#over || !isCurrent) {
-      // Nobody will use this lease.
-      const args = { lock: this.#lock, leaseId: granted.leaseId, token: granted.token };
-      void new Ending(this.#context, granted.ttl, () => this.#context.link.call('lock.release', args));
+      releaseLateGrant(this.#context, granted);
       return;
     }
     const tooLong = refusalOfHold(this.#context, this.#options);
@@ -590,7 +595,7 @@ export class Acquisition {
     this.#end();
     if (cancels) {
       const { tried } = this.#cancel();
-      await this.#context.alarms.limit(Math.min(RELEASE_TIMEOUT, this.#context.link.outageLeft(this.#deadline)), tried);
+      await this.#context.alarms.limit(Math.min(RELEASE_TIMEOUT, this.#context.link.timeLeft(this.#waitEnd)), tried);
     }
     this.reject(why);
   }
@@ -604,7 +609,6 @@ export class Acquisition {
   #end() {
     this.#over = true;
     this.#cancelTimer();
-    this.#cancelOutageTimer();
     this.#context.acquisitions.delete(this);
     this.#options.signal?.removeEventListener('abort', this.#onAbort);
   }

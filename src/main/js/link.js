@@ -1,6 +1,7 @@
 /** The connection to the members, over one WebSocket after another. */
 
 import { badRequest, CarabinerError, unavailable } from './base.js';
+import { Deadlines, FAILOVER_TIMEOUT } from './deadlines.js';
 import { SlowDials } from './dials.js';
 import { AT_MOST_ONCE, DrainingCalls } from './draining.js';
 import { FailoverPolicy, RENEW_TIMEOUT } from './failover.js';
@@ -23,10 +24,6 @@ const CONNECT_TIMEOUT = 5_000;
 const LEARNED_CONNECT_TIMEOUT = 2_000;
 /** A stuck member is left after 4 s and up to two ticks. The next one must still have time to serve an acquire. */
 const TICK_INTERVAL = 100;
-/** How long after the end of its wait a request may be unanswered by all members. */
-const GIVE_UP_TIMEOUT = 10_000;
-/** The same for an acquire while there is no connection: time enough to move to another member. */
-const FAILOVER_TIMEOUT = 2_000;
 /** How long an abandoned socket stays open after the next one has opened, so that waits keep their places. */
 const OVERLAP = 1_000;
 /** The close code of a socket whose client goes on over another one. */
@@ -59,8 +56,7 @@ export class Link {
   #user;
   #socket = null;
   #up = false;
-  /** @type {number | null} When the connection was lost, or the first attempt at one failed; null while it is up. */
-  #downAt = null;
+  #deadlines = new Deadlines();
   #hurriedAt = -Infinity;
   #slowDials;
   #left = null;
@@ -92,7 +88,7 @@ export class Link {
   #ended = null;
   #state = 'connecting';
 
-  /** @param user what to tell: identified(answer), up(welcome), down(), event(name, data), state(state, error) */
+  /** @param user what to tell: identified(answer), up(welcome), tick(now), event(name, data), state(state, error) */
   constructor(addresses, options, clock, alarms, user) {
     this.#options = options;
     this.#clock = clock;
@@ -118,15 +114,23 @@ export class Link {
   }
 
   /**
-   * @param {number} deadline when the wait of an acquire ends
-   * @returns {number} how much longer its caller may be kept waiting; Infinity unless there is an outage
+   * @param {number} waitEnd when the wait of an acquire ends
+   * @param {number} [now]
+   * @returns {number} how much longer its caller may be kept waiting, unless a lock request is served meanwhile
    */
-  outageLeft(deadline) {
-    return Math.max(0, Math.max(deadline, this.#downAt ?? Infinity) + FAILOVER_TIMEOUT - this.#clock.now());
+  timeLeft(waitEnd, now = this.#clock.now()) {
+    return Math.max(0, this.#deadlines.ofAcquire(waitEnd) - now);
   }
 
-  /** Resolves with the result. Rejects with a CarabinerError. */
-  call(op, args = {}, bigint = false) {
+  /**
+   * Resolves with the result. Rejects with a CarabinerError.
+   *
+   * @param {string} op
+   * @param {object} [args]
+   * @param {{bigint?: boolean, onLateGrant?: (granted: any) => void}} [options] `onLateGrant` gets the result of an
+   *   acquire that was given up
+   */
+  call(op, args = {}, { bigint = false, onLateGrant } = {}) {
     return new Promise((resolve, reject) => {
       if (this.#ended) {
         failUnanswered({ op, sentAt: null, reject }, this.#ended);
@@ -150,7 +154,7 @@ export class Link {
         // A member reads no id from a frame that is nested too deeply, so its refusal would reach no caller.
         throw badRequest(`message: nested too deeply (expected: at most ${MESSAGE_DEPTH_LIMIT} levels)`);
       }
-      const call = { op, args: copy, bigint, wait, after, resolve, reject, at: this.#clock.now(), sentAt: null };
+      const call = { op, args: copy, bigint, wait, after, resolve, reject, onLateGrant, at: this.#clock.now(), sentAt: null };
       const id = this.#nextId++;
       this.#calls.set(id, call);
       this.#present(id, call);
@@ -162,7 +166,7 @@ export class Link {
 
   /** @param {number} now the time of an acquire, which would give up within the pause although the cluster is back */
   #endLongPause(now) {
-    if (now - Math.max(this.#downAt ?? now, this.#hurriedAt) >= FAILOVER_TIMEOUT) {
+    if (now - Math.max(this.#deadlines.downAt ?? now, this.#hurriedAt) >= FAILOVER_TIMEOUT) {
       this.#hurriedAt = now;
       this.#alarms.after(0, () => this.hurry());
     }
@@ -314,12 +318,14 @@ export class Link {
     }
   }
 
-  #hearAnswer({ id, ok, result, error }, text) {
+  #hearAnswer(answer, text) {
+    const { id, ok, result, error } = answer;
     const call = this.#calls.get(id);
     this.#forget(id);
     this.#window?.flush();
     const now = this.#clock.now();
     this.#failover.heard(id, error?.details?.noQuorum === true);
+    this.#deadlines.answered(call?.op, answer, now);
     if (ok) {
       if (call) {
         this.#failover.answered(false, now); // The answer to a ping says nothing about requests.
@@ -515,7 +521,7 @@ export class Link {
     this.#marksLostQuorum = welcome.features?.includes('cluster.health') ?? false;
     this.#lastUrl = this.#addresses.current;
     this.#credentialRefusals.forget();
-    this.#downAt = null;
+    this.#deadlines.connected(this.#clock.now());
     this.#window = new SendWindow(id => this.#send(id), () => this.#sendPing());
     this.#openedAt = this.#clock.now();
     this.#takesTimeouts = welcome.features?.includes(RENEW_TIMEOUT) ?? false;
@@ -563,10 +569,7 @@ export class Link {
     this.#window = null;
     this.#cancelTimeout();
     this.#cancelAuth();
-    if (this.#downAt === null) {
-      this.#downAt = this.#clock.now();
-      this.#user.down();
-    }
+    this.#deadlines.disconnected(this.#clock.now());
     if (wasUp && this.#clock.now() - this.#openedAt > 1_000) {
       this.#addresses.settle();
     }
@@ -577,7 +580,7 @@ export class Link {
       this.#refuseLongest();
     }
     for (const [id, call] of [...this.#calls]) {
-      if (call.op === 'auth' || (call.sentAt !== null && !isRepeatable(call) && !call.drainsOver)) {
+      if (call.op === 'auth' || call.isGivenUp || (call.sentAt !== null && !isRepeatable(call) && !call.drainsOver)) {
         this.#forget(id);
         failUnanswered(call, unavailable(`${call.op} may or may not have been executed: ${why.message}`));
       }
@@ -628,12 +631,21 @@ export class Link {
     if (this.#up) {
       this.#watchSocket(now);
     }
-    for (const [id, call] of [...this.#calls]) {
-      const unwanted = call.op in DEFAULT_WAITS && this.outageLeft(call.at + call.wait) === 0;
-      if (unwanted || now - call.at > call.wait + GIVE_UP_TIMEOUT) {
-        this.#forget(id);
-        failUnanswered(call, unavailable('no member responded in time'));
+    this.#user.tick(now);
+    this.#calls.forEach((call, id) => {
+      if (now >= this.#deadlines.ofCall(call)) {
+        this.#giveUp(id, call);
       }
+    });
+  }
+
+  /** An acquire that the member has is kept, but never sent again: it shows how late that is, and may be granted yet. */
+  #giveUp(id, call) {
+    failUnanswered(call, unavailable('no member responded in time'));
+    if (call.op === 'lock.acquire' && !call.isGivenUp && this.#up && !this.#window.holdsBack(id)) {
+      Object.assign(call, { isGivenUp: true, resolve: granted => call.onLateGrant?.(granted) });
+    } else {
+      this.#forget(id);
     }
   }
 

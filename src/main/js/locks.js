@@ -236,12 +236,13 @@ export class Locks {
     const leases = [];
     const stop = new AbortController();
     const giveBack = () => Promise.all(leases.map(lease =>
-      releaseBriefly(this.#context, lease, this.#context.link.outageLeft(deadline))));
+      releaseBriefly(this.#context, lease, this.#context.link.timeLeft(deadline))));
     const onAbort = () => stop.abort(signal.reason);
     const onLoss = ({ lock }) => stop.abort(this.#context.closing
       ? unavailable('this client is closed')
       : new CarabinerError('lost', `the lease of ${lock} ended before all locks were granted`));
-    const ask = (name, left) => this.#take(name, { ...options, wait: left, signal: stop.signal }).catch(failure => {
+    const each = { ...options, waitEnd: deadline, signal: stop.signal };
+    const ask = (name, left) => this.#take(name, { ...each, wait: left }).catch(failure => {
       stop.signal.throwIfAborted();
       if (!(failure instanceof CarabinerError)) {
         throw failure;
