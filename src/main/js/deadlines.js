@@ -36,6 +36,11 @@ export class Deadlines {
     this.#downAt ??= now;
   }
 
+  /** @param {number} now the end of a pause of the client, in which it could neither read nor fail over */
+  resumed(now) {
+    this.#unservedSince = Math.max(this.#unservedSince, now);
+  }
+
   /**
    * @param {string} op
    * @param {{ok: boolean, error?: {code: string}}} answer

@@ -6,6 +6,7 @@ import { SlowDials } from './dials.js';
 import { AT_MOST_ONCE, DrainingCalls } from './draining.js';
 import { FailoverPolicy, RENEW_TIMEOUT } from './failover.js';
 import { exactly, parseWithBigInts, unmarkNumbers } from './json.js';
+import { Pauses } from './pauses.js';
 import { CredentialRefusals } from './refusals.js';
 import { Silence } from './silence.js';
 import { SendWindow } from './window.js';
@@ -68,6 +69,7 @@ export class Link {
   /** That of the present socket, while it is up. */
   #window = null;
   #silence = new Silence();
+  #pauses = new Pauses();
   #openedAt = 0;
   #failover = new FailoverPolicy(null);
   #takesTimeouts = false;
@@ -118,7 +120,7 @@ export class Link {
    * @param {number} [now]
    * @returns {number} how much longer its caller may be kept waiting, unless a lock request is served meanwhile
    */
-  timeLeft(waitEnd, now = this.#clock.now()) {
+  timeLeft(waitEnd, now = this.#pauses.asOf(this.#clock.now())) {
     return Math.max(0, this.#deadlines.ofAcquire(waitEnd) - now);
   }
 
@@ -628,12 +630,16 @@ export class Link {
     }
     this.#alarms.after(TICK_INTERVAL, () => this.#watch());
     const now = this.#clock.now();
-    if (this.#up) {
-      this.#watchSocket(now);
+    if (this.#pauses.tick(now)) {
+      this.#deadlines.resumed(now);
     }
-    this.#user.tick(now);
+    const asOf = this.#pauses.asOf(now);
+    if (this.#up) {
+      this.#watchSocket(now, asOf);
+    }
+    this.#user.tick(asOf);
     this.#calls.forEach((call, id) => {
-      if (now >= this.#deadlines.ofCall(call)) {
+      if (asOf >= this.#deadlines.ofCall(call)) {
         this.#giveUp(id, call);
       }
     });
@@ -649,10 +655,10 @@ export class Link {
     }
   }
 
-  #watchSocket(now) {
+  #watchSocket(now, asOf) {
     const load = this.#loadAt(now);
-    if (this.#silence.isGone(now) || this.#failover.isOverdue(load, now)
-      || (this.#addresses.hasOthers && this.#failover.risksLease(load, this.#silence.seemsPaused(now), now))) {
+    if (this.#silence.isGone(asOf) || this.#failover.isOverdue(load, asOf)
+      || (this.#addresses.hasOthers && this.#failover.risksLease(load, this.#silence.seemsPaused(asOf), asOf))) {
       this.#leave('the member is not responding');
       return;
     }
