@@ -394,7 +394,7 @@ export class Acquisition {
     this.#options = options;
     this.#serial = ++context.lastSerial;
     const now = context.clock.now();
-    this.#deadline = now + options.wait;
+    this.#deadline = now + Math.max(0, options.wait);
     this.#waitEnd = options.waitEnd ?? this.#deadline;
     this.#graceEnd = now + Math.max(options.wait, ACQUIRE_TIMEOUT);
     /** Resolves with the lease. After a rejection the client holds nothing. */

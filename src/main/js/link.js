@@ -143,7 +143,7 @@ export class Link {
         reject(new CarabinerError('too_many', `${op}: ${this.#calls.size} requests in flight (expected: under ${limit})`));
         return;
       }
-      const wait = op in DEFAULT_WAITS ? args.wait ?? DEFAULT_WAITS[op] : 0;
+      const wait = op in DEFAULT_WAITS ? Math.max(0, Number(args.wait ?? DEFAULT_WAITS[op]) || 0) : 0;
       const after = op === 'lock.release' ? args.after ?? 0 : 0;
       // A copy, because repeats must be the same. What cannot be written as JSON fails here, and not later.
       const copy = JSON.parse(JSON.stringify(args, op === 'entity.request' ? exactly : undefined));
@@ -645,7 +645,7 @@ export class Link {
     });
   }
 
-  /** An acquire that the member has is kept, but never sent again: it shows how late that is, and may be granted yet. */
+  /** An acquire on this socket is kept, but never sent again: it may yet be granted, and shows how late the member is. */
   #giveUp(id, call) {
     failUnanswered(call, unavailable('no member responded in time'));
     if (call.op === 'lock.acquire' && !call.isGivenUp && this.#up && !this.#window.holdsBack(id)) {

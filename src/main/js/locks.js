@@ -232,7 +232,7 @@ export class Locks {
    */
   async #takeAll(names, options) {
     const { signal, wait } = this.#settings(options);
-    const deadline = this.#context.clock.now() + wait;
+    const deadline = this.#context.clock.now() + Math.max(0, wait);
     const leases = [];
     const stop = new AbortController();
     const giveBack = () => Promise.all(leases.map(lease =>

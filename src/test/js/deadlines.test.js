@@ -164,3 +164,15 @@ test('the time for the first connection does not count', async () => {
 
   await failsAfter(3_000 + 4_800, watched(WAYS.acquire(0)));
 });
+
+for (const [way, acquire] of Object.entries(WAYS)) {
+  test(`${way} with a negative wait counts from the call`, async () => {
+    await time.pass(10_000);
+
+    await failsAfter(4_800, watched(acquire(-60_000)));
+  });
+}
+
+test('a call may give its wait as text', async () => {
+  await failsAfter(1_000 + 4_800, watched(WAYS.call('1000')));
+});
