@@ -1,4 +1,7 @@
-/** When the client gives up a call that has no answer. */
+/** When the client gives up a call that has no answer, and what it then tells the caller. */
+
+import { CarabinerError } from './base.js';
+import { AT_MOST_ONCE } from './draining.js';
 
 /** How long after the end of its wait a call may be unanswered by all members. */
 const RESPONSE_TIMEOUT = 10_000;
@@ -75,5 +78,24 @@ export class Deadlines {
   /** @param {number} waitEnd */
   #ofOutage(waitEnd) {
     return Math.max(waitEnd, this.#downAt ?? Infinity) + FAILOVER_TIMEOUT;
+  }
+}
+
+/**
+ * Fails a call that has no answer. For an at-most-once call, `unavailable` means that it was not delivered.
+ *
+ * @param {{op: string, sentAt: number | null, reject: (failure: CarabinerError) => void}} call
+ * @param {CarabinerError} failure
+ */
+export function failUnanswered({ op, sentAt, reject }, failure) {
+  if (!AT_MOST_ONCE.has(op)) {
+    reject(failure);
+  } else if (sentAt === null) {
+    reject(new CarabinerError(failure.code, failure.message, { ...failure.details, delivered: false }));
+  } else {
+    const doubt = op === 'entity.request'
+      ? 'the message may or may not have been handled'
+      : 'the counter may or may not have been changed';
+    reject(new CarabinerError('internal', `${doubt}: ${failure.message}`));
   }
 }

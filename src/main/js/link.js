@@ -1,7 +1,7 @@
 /** The connection to the members, over one WebSocket after another. */
 
 import { badRequest, CarabinerError, unavailable } from './base.js';
-import { Deadlines, FAILOVER_TIMEOUT } from './deadlines.js';
+import { Deadlines, FAILOVER_TIMEOUT, failUnanswered } from './deadlines.js';
 import { SlowDials } from './dials.js';
 import { AT_MOST_ONCE, DrainingCalls } from './draining.js';
 import { FailoverPolicy, RENEW_TIMEOUT } from './failover.js';
@@ -789,24 +789,5 @@ function closeEarly(socket, code = 1000) {
     socket.close(code);
   } catch {
     socket.onopen = () => socket.close(code);
-  }
-}
-
-/**
- * Fails a call that has no answer. For an at-most-once call, `unavailable` means that it was not delivered.
- *
- * @param {{op: string, sentAt: number | null, reject: (failure: CarabinerError) => void}} call
- * @param {CarabinerError} failure
- */
-function failUnanswered({ op, sentAt, reject }, failure) {
-  if (!AT_MOST_ONCE.has(op)) {
-    reject(failure);
-  } else if (sentAt === null) {
-    reject(new CarabinerError(failure.code, failure.message, { ...failure.details, delivered: false }));
-  } else {
-    const doubt = op === 'entity.request'
-      ? 'the message may or may not have been handled'
-      : 'the counter may or may not have been changed';
-    reject(new CarabinerError('internal', `${doubt}: ${failure.message}`));
   }
 }
