@@ -255,6 +255,10 @@ final class Calls {
         return over.stream().flatMap(id -> remove(id).stream()).toList();
     }
 
+    OptionalLong decidedNanos() {
+        return decidedNanos;
+    }
+
     void onFirstConnection(long nowNanos) {
         decidedNanos = OptionalLong.of(nowNanos);
     }

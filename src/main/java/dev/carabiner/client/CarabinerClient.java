@@ -116,7 +116,7 @@ public final class CarabinerClient {
         warnOfClearText(options, credentials);
         Context owner = vertx.getOrCreateContext();
         ReconnectingSocket link = new ReconnectingSocket(LinkLoop.of(vertx), options, credentials, new Random());
-        JsonLink json = new JsonLink(link::callForLocks, link::bulkBytes, link::welcome, link::outage);
+        JsonLink json = new JsonLink(link::callForLocks, link::bulkBytes, link::welcome, link::outage, link::servedNanos);
         link.onDisconnect(json::disconnected);
         link.onEvent(json::onEvent);
         link.onReconnect(json::reconnected);

@@ -1,5 +1,6 @@
 package dev.carabiner.client;
 
+import java.util.OptionalLong;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.Registration;
@@ -174,6 +175,11 @@ final class ReconnectingSocket {
     /** The {@code welcome} of the current socket; empty if there is none. */
     JsonObject welcome() {
         return connection.map(Connection::welcome).orElseGet(JsonObject::new);
+    }
+
+    /** See {@link dev.carabiner.internal.holder.lease.LockLink#servedNanos}. */
+    OptionalLong servedNanos() {
+        return calls.decidedNanos();
     }
 
     /** Completes when the link is closed; fails if it cannot continue. */

@@ -28,7 +28,7 @@ public final class SimClient {
                 options,
                 new Credentials(options, Optional.empty()),
                 new Random(scheduler.random().nextLong()));
-        this.link = new JsonLink(socket::callForLocks, socket::bulkBytes, socket::welcome, socket::outage);
+        this.link = new JsonLink(socket::callForLocks, socket::bulkBytes, socket::welcome, socket::outage, socket::servedNanos);
         socket.onDisconnect(
                 () -> scheduler.note(loop + " moves: " + socket.outage().orElseThrow()));
         socket.onDisconnect(link::disconnected);

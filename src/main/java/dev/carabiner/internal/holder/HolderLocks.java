@@ -409,7 +409,7 @@ public final class HolderLocks implements Locks, ScopedLocks {
 
         @Override
         public void disconnected() {
-            context.run(() -> pendingAcquires.values().forEach(Acquisition::watchOutage));
+            context.run(flow.overdue()::onDisconnected);
         }
 
         @Override

@@ -1,5 +1,7 @@
 package dev.carabiner.internal.operations;
 
+import dev.carabiner.internal.protocol.ServedRequests;
+import java.util.OptionalLong;
 import dev.carabiner.Leader;
 import dev.carabiner.Lease;
 import dev.carabiner.LockOptions;
@@ -58,6 +60,9 @@ public final class CoordinatorLink implements LockLink {
     private volatile Listener listener = (leaseId, token, how, reason) -> {};
     private volatile Optional<Joined> joined = Optional.empty();
 
+    // Owned by the coordination context, once the member has joined.
+    private long servedNanos;
+
     /** Times, counts and logs calls. */
     public interface Observer {
         <T> Future<T> observe(RequestId request, String op, Supplier<Future<T>> work);
@@ -80,6 +85,7 @@ public final class CoordinatorLink implements LockLink {
     /** Begins to serve calls, because the member has joined. May be called from any context. */
     public void joined(LockMember member, SharedRing ring) {
         LockOperations operations = new LockOperations(member, ring);
+        servedNanos = member.ticker().nanoTime();
         joined = Optional.of(new Joined(
                 member,
                 operations,
@@ -201,6 +207,11 @@ public final class CoordinatorLink implements LockLink {
     }
 
     @Override
+    public OptionalLong servedNanos() {
+        return joined.isPresent() ? OptionalLong.of(servedNanos) : OptionalLong.empty();
+    }
+
+    @Override
     public void listen(Listener newListener) {
         listener = newListener;
     }
@@ -215,20 +226,26 @@ public final class CoordinatorLink implements LockLink {
 
     private <T> Future<T> call(Op op, Function<Joined, Future<T>> work) {
         if (observer.isEmpty()) {
-            return serve(work);
+            return serve(op, work);
         }
         RequestId id = ids.next();
         return observer.get()
                 .observe(
                         id,
                         op.label(),
-                        () -> serve(services -> services.member().request().during(id, () -> work.apply(services))));
+                        () -> serve(op, services -> services.member().request().during(id, () -> work.apply(services))));
     }
 
-    private <T> Future<T> serve(Function<Joined, Future<T>> work) {
+    private <T> Future<T> serve(Op op, Function<Joined, Future<T>> work) {
         try {
-            return work.apply(joined.orElseThrow(
-                    () -> LockFailures.unavailable("this member has not joined yet: " + progress.get())));
+            Joined services = joined.orElseThrow(
+                    () -> LockFailures.unavailable("this member has not joined yet: " + progress.get()));
+            return work.apply(services).andThen((result, failure) -> {
+                if (ServedRequests.includes(op.label(), failure)
+                        && !(result instanceof RenewedAll all && all.isUnavailable())) {
+                    servedNanos = services.member().ticker().nanoTime();
+                }
+            });
         } catch (OperationFailure refused) {
             return Future.failedFuture(refused);
         }

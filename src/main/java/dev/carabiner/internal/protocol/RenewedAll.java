@@ -30,6 +30,12 @@ public record RenewedAll(List<Outcome> outcomes) {
         outcomes = List.copyOf(outcomes);
     }
 
+    /** Whether the outcome for each lease is {@code unavailable}. */
+    public boolean isUnavailable() {
+        return outcomes.stream()
+                .allMatch(one -> one instanceof Failed failed && failed.why().code() == ErrorCode.UNAVAILABLE);
+    }
+
     /**
      * Returns the response to these arguments.
      *
@@ -37,8 +43,7 @@ public record RenewedAll(List<Outcome> outcomes) {
      *     may then try another member
      */
     public JsonObject toJson(RenewAllArgs args) {
-        if (outcomes.stream()
-                .allMatch(one -> one instanceof Failed failed && failed.why().code() == ErrorCode.UNAVAILABLE)) {
+        if (isUnavailable()) {
             throw ((Failed) outcomes.get(0)).why();
         }
         Optional<Succeeded> usual = outcomes.stream()

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.holder;
 
+import java.util.OptionalLong;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.ErrorCode;
@@ -136,7 +137,8 @@ final class ErrorFiguresTest {
                 },
                 () -> 0,
                 () -> JsonObject.of("ttl", JsonObject.of("max", 60_000)),
-                Optional::empty);
+                Optional::empty,
+                OptionalLong::empty);
 
         assertThat(acquireWithHold(json, Duration.ofMinutes(1)).isComplete()).isFalse();
         assertThat(ops).containsExactly("lock.acquire");

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.holder;
 
+import java.util.OptionalLong;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
@@ -18,7 +19,8 @@ public final class ScriptedLink {
     private final List<Asked> open = new ArrayList<>();
     private final List<Asked> all = new ArrayList<>();
     private Optional<Outage> outage = Optional.empty();
-    private final JsonLink json = new JsonLink(this::call, () -> 0, JsonObject::new, () -> outage);
+    private OptionalLong served = OptionalLong.empty();
+    private final JsonLink json = new JsonLink(this::call, () -> 0, JsonObject::new, () -> outage, () -> served);
     private long newestToken;
     private int holdChecks;
 
@@ -61,6 +63,11 @@ public final class ScriptedLink {
     /** How often the holder has asked whether a minimum hold is allowed. */
     public int holdChecks() {
         return holdChecks;
+    }
+
+    /** Lets the link report from now on that a request was last served at this moment. */
+    public void markServed() {
+        served = OptionalLong.of(time.nanoTime());
     }
 
     public void reconnect() {

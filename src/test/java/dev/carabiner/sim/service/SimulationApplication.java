@@ -55,6 +55,7 @@ final class SimulationApplication {
         SimulationLink link = new SimulationLink(
                 cluster,
                 new SimulationLink.Inside(node, node.link(SharedDataLocks.BOUNDS)),
+                node.context()::nanoTime,
                 request -> application.getLocks.get(request.key().lock().value()));
         application.sharedData = Optional.of(new SharedDataLocks(application.holder, link, node.id()));
         return application;
@@ -65,7 +66,7 @@ final class SimulationApplication {
         this.context = context;
         this.holder = new SimulationHolder(cluster.scheduler(), context);
         this.life = new HolderLife(context, route instanceof SimulationLink.Inside);
-        this.locks = new HolderLocks(holder, new SimulationLink(cluster, route, this::demandOf), context.name());
+        this.locks = new HolderLocks(holder, new SimulationLink(cluster, route, context::nanoTime, this::demandOf), context.name());
     }
 
     /** A singleton cannot name its holder, and no other request leaves the name out. */

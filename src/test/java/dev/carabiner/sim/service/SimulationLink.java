@@ -1,5 +1,9 @@
 package dev.carabiner.sim.service;
 
+import dev.carabiner.internal.protocol.ServedRequests;
+import java.util.function.LongSupplier;
+import java.util.OptionalLong;
+import java.util.Locale;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.Leader;
 import dev.carabiner.Lease;
@@ -34,10 +38,13 @@ final class SimulationLink implements LockLink {
     private final SimulationCluster cluster;
     private final LockHistory history;
     private final Route route;
+    private final LongSupplier clock;
     private final Function<LeaseRequest, Demand> demandOf;
 
     // Owned by the simulation, which has one thread.
     private final Map<String, Asker> askers = new HashMap<>();
+
+    private OptionalLong servedNanos;
 
     private record Asker(Demand demand, LeaseKey key) {}
 
@@ -70,11 +77,16 @@ final class SimulationLink implements LockLink {
         }
     }
 
-    /** @param demandOf finds what the application asked for; called once for each lease id */
-    SimulationLink(SimulationCluster cluster, Route route, Function<LeaseRequest, Demand> demandOf) {
+    /**
+     * @param clock that of the holder
+     * @param demandOf finds what the application asked for; called once for each lease id
+     */
+    SimulationLink(SimulationCluster cluster, Route route, LongSupplier clock, Function<LeaseRequest, Demand> demandOf) {
         this.cluster = cluster;
         this.history = cluster.history();
         this.route = route;
+        this.clock = clock;
+        this.servedNanos = OptionalLong.of(clock.getAsLong());
         this.demandOf = demandOf;
     }
 
@@ -217,6 +229,9 @@ final class SimulationLink implements LockLink {
         if (!(failure instanceof SimulationSocket.Closed)) {
             call.receivedNanos = Optional.of(history.now());
         }
+        if (ServedRequests.includes("lock." + call.kind.name().toLowerCase(Locale.ROOT), failure)) {
+            servedNanos = OptionalLong.of(clock.getAsLong());
+        }
         if (failure instanceof OperationFailure refusal && refusal.code() == ErrorCode.LOST) {
             reportedLost(call.key.leaseId().value());
         }
@@ -224,6 +239,11 @@ final class SimulationLink implements LockLink {
 
     private void reportedLost(String leaseId) {
         asker(leaseId).ifPresent(asker -> asker.demand().reportedLost(asker.key(), history.now()));
+    }
+
+    @Override
+    public OptionalLong servedNanos() {
+        return servedNanos;
     }
 
     @Override

@@ -68,7 +68,6 @@ public final class Acquisition implements LockRequest {
     private Phase phase = Phase.REQUESTING;
     private Consumer<LockException> cancelListener = why -> {};
     private Optional<Timers.Timer> timer = Optional.empty();
-    private Optional<Timers.Timer> outageTimer = Optional.empty();
 
     /** The failure that the caller gets after the first attempt to cancel. */
     private Optional<LockException> failure = Optional.empty();
@@ -170,33 +169,25 @@ public final class Acquisition implements LockRequest {
         }
         outcome.future().onComplete(decided -> {
             forgetLeaseId();
-            outageTimer.ifPresent(Timers.Timer::cancel);
+            flow.overdue().remove(this);
         });
-        watchOutage();
+        flow.overdue().add(this, deadlineNanos);
         flow.retries().join(sinceNanos, deadlineNanos, this::send).ifPresentOrElse(this::replaceTimer, this::send);
     }
 
-    /**
-     * Returns how much longer the caller may be kept waiting; empty while there is a connection.
-     */
-    public Optional<Duration> outageLeft() {
-        return link.outage()
-                .map(outage -> Duration.ofNanos(Math.max(0, outage.giveUpNanos(deadlineNanos) - context.nanoTime())));
+    /** Returns how much longer the caller may be kept waiting, unless the service recovers. */
+    public Duration timeLeft() {
+        return flow.overdue().timeLeft(deadlineNanos);
     }
 
-    /** Fails the acquire in time if the link has no connection, whatever step it is at. */
-    public void watchOutage() {
-        outageTimer.ifPresent(Timers.Timer::cancel);
-        outageTimer = outageLeft().map(left -> context.after(left, this::endIfCutOff));
+    public boolean isDisconnected() {
+        return link.outage().isPresent();
     }
 
-    private void endIfCutOff() {
-        if (outageLeft().filter(Duration::isZero).isEmpty()) {
-            watchOutage();
-            return;
-        }
-        giveUp(ServiceErrors.unavailable(link.outage().orElseThrow().message()));
-        failure.ifPresent(outcome::tryFail); // The cancel continues.
+    /** Gives up the acquire at whatever step it is, and does not keep the caller waiting for the cancel. */
+    void failNow(LockException why) {
+        giveUp(why);
+        failure.ifPresent(outcome::tryFail);
     }
 
     private void drawLeaseId() {

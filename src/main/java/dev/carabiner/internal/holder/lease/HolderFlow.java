@@ -23,12 +23,14 @@ public final class HolderFlow {
     private final Pacer starts;
     private final RenewalSchedule renewals;
     private final RetryQueue retries;
+    private final OverdueAcquires overdue;
 
     public HolderFlow(HolderContext context, LockLink link) {
         this.context = context;
         this.starts = new Pacer(context, ITERATION_LIMIT);
         this.renewals = new RenewalSchedule(context, link);
         this.retries = new RetryQueue(context);
+        this.overdue = new OverdueAcquires(context, link);
     }
 
     /** Begins an acquire: now or, in a burst, after earlier ones. Runs on the holder's context. */
@@ -46,6 +48,10 @@ public final class HolderFlow {
 
     public RetryQueue retries() {
         return retries;
+    }
+
+    public OverdueAcquires overdue() {
+        return overdue;
     }
 
     MaxWait maxWait() {

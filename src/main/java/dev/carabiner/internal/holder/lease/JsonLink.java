@@ -1,5 +1,6 @@
 package dev.carabiner.internal.holder.lease;
 
+import java.util.OptionalLong;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.Leader;
 import dev.carabiner.Lease;
@@ -35,6 +36,7 @@ public final class JsonLink implements LockLink {
     private final IntSupplier bulkBytes;
     private final Supplier<JsonObject> welcome;
     private final Supplier<Optional<Outage>> outage;
+    private final Supplier<OptionalLong> served;
     private volatile long acceptedHoldMillis;
     private Future<Void> holdCheck = Future.succeededFuture();
     private long checkedHoldMillis;
@@ -48,12 +50,13 @@ public final class JsonLink implements LockLink {
     }
 
     public JsonLink(Calls calls) {
-        this(calls, () -> 0, JsonObject::new, Optional::empty);
+        this(calls, () -> 0, JsonObject::new, Optional::empty, OptionalLong::empty);
     }
 
     /** The suppliers describe the current connection. {@code welcome} is empty until it arrives. */
     public JsonLink(
-            Calls calls, IntSupplier bulkBytes, Supplier<JsonObject> welcome, Supplier<Optional<Outage>> outage) {
+            Calls calls, IntSupplier bulkBytes, Supplier<JsonObject> welcome, Supplier<Optional<Outage>> outage, Supplier<OptionalLong> served) {
+        this.served = served;
         this.calls = calls;
         this.welcome = welcome;
         this.outage = outage;
@@ -214,6 +217,11 @@ public final class JsonLink implements LockLink {
     @Override
     public Optional<Outage> outage() {
         return outage.get();
+    }
+
+    @Override
+    public OptionalLong servedNanos() {
+        return served.get();
     }
 
     /** Reports, on the holder's context, that the socket has ended. */

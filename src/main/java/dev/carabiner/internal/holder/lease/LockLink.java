@@ -1,5 +1,6 @@
 package dev.carabiner.internal.holder.lease;
 
+import java.util.OptionalLong;
 import dev.carabiner.Leader;
 import dev.carabiner.Lease;
 import dev.carabiner.LockOptions;
@@ -100,6 +101,12 @@ public interface LockLink {
     default Optional<Outage> outage() {
         return Optional.empty();
     }
+
+    /**
+     * Returns when the service last granted, refused, renewed or ended a lease for this client or
+     * link. Before that, it is when the link became usable, and empty while it is still starting.
+     */
+    OptionalLong servedNanos();
 
     /** Sets the only listener. Called once, before any other method. */
     void listen(Listener listener);

@@ -16,6 +16,8 @@
  *       holder before another holder can get the lock.
  *   <li>A failed request alone never loses a lease. A lease is lost only when it expires by this
  *       holder's clock, or when the service reports the loss.
+ *   <li>While no lock request is served, an acquire fails at most 5 s after its wait
+ *       ({@link OverdueAcquires}).
  *   <li>The holder never resumes a lease that it has ended, even if a late response arrives.
  *   <li>The holder cancels an acquire that its caller has given up, or that may have left a wait or
  *       lease behind. It retries until the service responds, or until neither can still exist.

@@ -136,7 +136,7 @@ public final class SetAcquisition {
     private void onRefused(String name, Duration wait, LockException why) {
         if (ServiceErrors.is(ErrorCode.TIMEOUT, why)
                 && !wait.isZero()
-                && current.flatMap(Acquisition::outageLeft).isEmpty()) {
+                && current.filter(Acquisition::isDisconnected).isEmpty()) {
             acquireNext(Duration.ZERO); // The wait may have been shorter than a round trip, with the lock free.
         } else if (ServiceErrors.is(ErrorCode.HELD, why) && !options.waiting().isZero()) {
             giveUp(ServiceErrors.timeout(name + ": the lock was not granted in time"));
@@ -190,7 +190,7 @@ public final class SetAcquisition {
     private Future<Void> releaseAll(List<? extends Future<?>> cancels) {
         List<Future<?>> steps = new ArrayList<>(cancels);
         acquired.forEach(lease -> steps.add(lease.releaseHere()));
-        Duration limit = current.flatMap(Acquisition::outageLeft)
+        Duration limit = current.map(Acquisition::timeLeft)
                 .filter(left -> left.compareTo(CallerScopes.RELEASE_TIMEOUT) < 0)
                 .orElse(CallerScopes.RELEASE_TIMEOUT);
         return new Deadlines(context)

@@ -159,7 +159,7 @@ public final class SharedDataLocks implements MemberLocks {
 
         @Override
         public void disconnected() {
-            context.run(() -> pendingAcquires.values().forEach(Acquisition::watchOutage));
+            context.run(flow.overdue()::onDisconnected);
         }
 
         @Override

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class HolderFlowTest {
     private final ManualHolder time = new ManualHolder();
     private final HolderFlow flow = new HolderFlow(
-            time, new JsonLink((op, args) -> Future.failedFuture("unused"), () -> 0, JsonObject::new, Optional::empty));
+            time, new JsonLink((op, args) -> Future.failedFuture("unused")));
 
     @ParameterizedTest
     @CsvSource({"0, 512", "1, 2", "20, 1"})

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A caller's time limit holds without a connection, at each step of an acquire. */
+/** A caller's time limit holds without a connection or without service, at each step of an acquire. */
 final class OutageTest {
     private static final LockOptions TRY = LockOptions.defaults().withTtl(Duration.ofSeconds(10));
 
@@ -101,6 +101,72 @@ final class OutageTest {
         link.reconnect();
         time.passMillis(3_000);
         link.grant(link.take("lock.acquire"), 7);
+
+        assertThat(acquiring.succeeded()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 200, 60_000})
+    void acquire_thatNoMemberServes_endsInTimeWhateverFailovers_andALateGrantIsReleased(long waitMillis) {
+        link.markServed();
+        Future<Lease> acquiring = locks.acquire("jobs", TRY.waitingFor(Duration.ofMillis(waitMillis)));
+        time.passMillis(waitMillis);
+        for (int failover = 0; failover < 4; failover++) {
+            link.disconnect();
+            time.passMillis(100);
+            link.reconnect();
+            time.passMillis(900);
+        }
+
+        assertFailsAfter(800, acquiring);
+
+        ScriptedLink.Asked late = link.take("lock.acquire");
+        link.grant(late, 7);
+        assertThat(link.take("lock.cancel").leaseId()).isEqualTo(late.leaseId());
+        assertThat(link.take("lock.release").leaseId()).isEqualTo(late.leaseId());
+    }
+
+    @Test
+    void acquire_whoseCancelNoMemberServes_endsInTime() {
+        link.markServed();
+        Future<Lease> acquiring = locks.acquire("jobs", TRY);
+        time.passMillis(2_000);
+        link.fail(link.take("lock.acquire"), ErrorCode.UNAVAILABLE);
+        link.take("lock.cancel");
+
+        assertFailsAfter(2_800, acquiring);
+    }
+
+    @Test
+    void set_thatNoMemberServes_countsTheTimeOnce() {
+        Future<LeaseSet> acquiring = locks.acquireAll(List.of("a", "b", "c"), TRY.waitingFor(Duration.ofSeconds(1)));
+        link.grant(link.take("lock.acquire"), 7);
+        link.markServed();
+
+        assertFailsAfter(5_800, acquiring);
+        assertThat(link.count("lock.release")).isOne();
+    }
+
+    @Test
+    void acquire_behindRequestsThatAreServed_goesOn() {
+        Future<Lease> acquiring = locks.acquire("jobs", TRY.withTtl(Duration.ofMinutes(1)));
+        for (int second = 0; second < 9; second += 3) {
+            link.markServed();
+            time.passMillis(3_000);
+        }
+        link.grant(link.take("lock.acquire"), 7);
+
+        assertThat(acquiring.succeeded()).isTrue();
+    }
+
+    @Test
+    void acquire_whoseProcessWasPaused_getsTheResponseThatHasArrived() {
+        link.markServed();
+        Future<Lease> acquiring = locks.acquire("jobs", TRY.withTtl(Duration.ofMinutes(1)));
+        ScriptedLink.Asked asked = link.take("lock.acquire");
+        time.pauseMillis(6_000);
+        time.passMillis(10);
+        link.grant(asked, 7);
 
         assertThat(acquiring.succeeded()).isTrue();
     }

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.holder.lease;
 
+import java.util.OptionalLong;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.holder.ManualHolder;
@@ -26,7 +27,7 @@ final class RenewalScheduleTest {
     private final ManualHolder time = new ManualHolder();
     private int bulkBytes = 64_000;
     private final JsonLink link =
-            new JsonLink((op, args) -> respond(args), () -> bulkBytes, JsonObject::new, Optional::empty);
+            new JsonLink((op, args) -> respond(args), () -> bulkBytes, JsonObject::new, Optional::empty, OptionalLong::empty);
     private final RenewalSchedule schedule = new RenewalSchedule(time, link);
     private final List<RenewalSchedule.Entry> entries = new ArrayList<>();
     private final BitSet renewed = new BitSet();
