@@ -45,7 +45,7 @@ public final class ClientHistory {
         Map<String, String> violations = new LinkedHashMap<>();
         add(violations, "ExclusionCheck", ExclusionCheck.among(holds));
         add(violations, "TokenCheck", TokenCheck.asHeard(calls));
-        add(violations, "SingleGrantCheck", SingleGrantCheck.heldWithTwoTokens(holds));
+        add(violations, "SingleGrantCheck", SingleGrantCheck.heldWithTwoTokens(holds, (first, second) -> false));
         return violations;
     }
 

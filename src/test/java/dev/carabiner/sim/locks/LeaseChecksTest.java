@@ -11,6 +11,7 @@ import dev.carabiner.internal.lock.rules.HeldLease;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockReply;
 import dev.carabiner.internal.lock.rules.Principal;
+import dev.carabiner.internal.values.FencingToken;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 class LeaseChecksTest {
     private static final HeldLease A = lease("a", 2);
     private static final HeldLease B = lease("b", 3);
+    private static final HeldLease A_AGAIN = lease("a", 3);
 
     private final ScriptedHistory script = new ScriptedHistory();
     private final LockHistory history = script.history();
@@ -146,6 +148,70 @@ class LeaseChecksTest {
         assertThat(new TruthCheck().violation(history)).get().asString().contains("never was so");
     }
 
+    @Test
+    void leaseGrantedAgainAfterALoss_mayBeRenewedWithoutAToken() {
+        grant(A);
+        script.restore();
+        script.commit(A_AGAIN);
+        renewNaming(Optional.empty(), A_AGAIN);
+
+        assertThat(new SingleGrantCheck().violation(history)).isEmpty();
+        assertThat(new TruthCheck().violation(history)).isEmpty();
+    }
+
+    @Test
+    void leaseGrantedAgainAfterALoss_mustNotBeRenewedWithTheFirstToken() {
+        grant(A);
+        script.restore();
+        script.commit(A_AGAIN);
+        renewNaming(Optional.of(A.token()), A_AGAIN);
+
+        assertThat(new SingleGrantCheck().violation(history)).get().asString().contains("at the same time");
+        assertThat(new TruthCheck().violation(history)).get().asString().contains("never was so");
+    }
+
+    @Test
+    void leaseGrantedAgainAfterALoss_mustNotBeReleasedWithTheFirstToken() {
+        grant(A);
+        script.restore();
+        script.commit(A_AGAIN);
+        Call release = history.call("client", Call.Kind.RELEASE, A.key(), COORDINATOR);
+        release.token = A.token().value();
+        script.commit();
+        answer(release, Outcome.ok(A_AGAIN.token().value()));
+
+        assertThat(new TruthCheck().violation(history)).get().asString().contains("never was so");
+    }
+
+    @Test
+    void secondGrant_withoutALoss_isNotExcusedByARenewalWithoutAToken() {
+        grant(A);
+        script.commit(A_AGAIN);
+        renewNaming(Optional.empty(), A_AGAIN);
+
+        assertThat(new SingleGrantCheck().violation(history)).get().asString().contains("at the same time");
+    }
+
+    @Test
+    void secondGrant_isNotExcusedByALossThatTheLeaseSurvived() {
+        grant(A);
+        script.restore(A);
+        script.commit(A_AGAIN);
+        renewNaming(Optional.empty(), A_AGAIN);
+
+        assertThat(new SingleGrantCheck().violation(history)).get().asString().contains("at the same time");
+    }
+
+    @Test
+    void secondGrant_afterALoss_isNotExcusedByALaterRenewal() {
+        grant(A);
+        script.restore();
+        grant(A_AGAIN);
+        renewNaming(Optional.empty(), A_AGAIN);
+
+        assertThat(new SingleGrantCheck().violation(history)).get().asString().contains("at the same time");
+    }
+
     private void grant(HeldLease lease) {
         AttemptId acquire = script.send(
                 by -> new LockCommand.Acquire(by, by.number(), lease.request(), false, Optional.empty(), 0));
@@ -159,6 +225,14 @@ class LeaseChecksTest {
                 new LockCommand.Renew(by, lease.key(), Optional.empty(), OptionalLong.empty(), Principal.ANYBODY));
         script.reply(renewal, new LockReply.Renewed(lease.token(), lease.ttlMillis()));
         believe(lease);
+    }
+
+    private void renewNaming(Optional<FencingToken> named, HeldLease renewed) {
+        Call call = history.call("client", Call.Kind.RENEW, renewed.key(), COORDINATOR);
+        call.token = named.map(FencingToken::value).orElse(0L);
+        script.pass(ofSeconds(1));
+        answer(call, Outcome.renewed(renewed.token().value(), renewed.ttlMillis()));
+        believe(renewed);
     }
 
     private void believe(HeldLease lease) {
@@ -182,5 +256,6 @@ class LeaseChecksTest {
     private void answer(Call call, Outcome outcome) {
         call.outcome = Optional.of(outcome);
         call.answeredNanos = history.now();
+        call.receivedNanos = Optional.of(history.now());
     }
 }

@@ -10,7 +10,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Every answer was true in the register at some moment between the request and the answer. */
+/**
+ * Every answer was true in the register at some moment between the request and the answer. A request
+ * that names a grant succeeds for no other.
+ */
 public final class TruthCheck implements LockCheck {
     @Override
     public Optional<String> violation(LockHistory history) {
@@ -24,6 +27,9 @@ public final class TruthCheck implements LockCheck {
     }
 
     private static boolean isTrue(LockHistory history, Call call, Outcome outcome) {
+        if (call.token != 0 && outcome.token() != 0 && outcome.token() != call.token) {
+            return false;
+        }
         List<Stand> stands = history.stands(call.key, call.sentNanos, call.answeredNanos);
         return switch (call.kind) {
             case ACQUIRE -> acquired(stands, call, outcome);

@@ -134,6 +134,14 @@ final class EndingMutants {
                     failing("LockRulesEndTest#release_ofAnEarlierGrant_leavesTheNewerOneOfItsId"),
                     edit("HeldLease", "return named.isEmpty() || named.get().equals(token);", "return true;")),
             Mutant.of(
+                    "a renewal renews the newest grant of its id",
+                    "A renewal that names a lost grant gets lost, even if its lease id was granted again.",
+                    failing("LockRulesEndTest#leaseGrantedAgainAfterTheLossOfTheRegister_isLostToItsFirstToken"),
+                    edit(
+                            "Renewals",
+                            "command.token(), command.principal(), found -> renew(",
+                            "Optional.empty(), command.principal(), found -> renew(")),
+            Mutant.of(
                     "the next waiter is not granted when a lease expires",
                     "A lock does not stay free while a client waits.",
                     edit(ENDINGS, "} grants.grantNext(timer.key.lock());", "}")),

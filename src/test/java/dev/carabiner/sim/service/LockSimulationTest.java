@@ -95,6 +95,13 @@ class LockSimulationTest {
         assertThat(tally.reached()).containsKey("a shutdown of the only voter while it is cut off");
     }
 
+    /** In this seed, a lease is lost with the registers, granted again under its id, and renewed without a token. */
+    @Test
+    void leaseGrantedAgainAfterALoss_allPromisesHold() {
+        assertThat(SimulationTally.of(SimulationTally.Kind.ANY, 463_387_593, 1).failures())
+                .isEmpty();
+    }
+
     private static void tell(long seed) {
         LockSimulation simulation = new LockSimulation(seed);
         simulation.scheduler().readAlong(System.out::println);

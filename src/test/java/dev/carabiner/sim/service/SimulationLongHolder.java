@@ -38,6 +38,7 @@ final class SimulationLongHolder {
 
     // Owned by the simulation, which has one thread.
     private boolean stopped;
+    private long grantedToken;
 
     /** @param client its clock and sockets; it takes no leases of its own */
     SimulationLongHolder(SimulationClient client, SimulationStorm storm) {
@@ -61,6 +62,7 @@ final class SimulationLongHolder {
 
     void start() {
         ask(Call.Kind.ACQUIRE, this::acquire, this::start, (outcome, sentNanos) -> {
+            grantedToken = outcome.token();
             belief.granted(outcome, request.ttlMillis(), sentNanos);
             renewLate(request.ttlMillis());
         });
@@ -94,7 +96,23 @@ final class SimulationLongHolder {
                     belief.renewed(outcome, sentNanos);
                     storm.renewedLate(key());
                     renewLate(outcome.ttlMillis());
+                    if (outcome.token() != grantedToken) {
+                        renewFirstGrant();
+                    }
                 });
+    }
+
+    /** The lease id was granted again. The checks demand that a renewal with the first token fails. */
+    private void renewFirstGrant() {
+        client.history().reached("a renewal of a grant that was replaced under its lease id");
+        ask(
+                Call.Kind.RENEW,
+                (node, call) -> {
+                    call.token = grantedToken;
+                    return node.renew(client.socket(node), call, Optional.empty());
+                },
+                this::renewFirstGrant,
+                (outcome, sentNanos) -> {});
     }
 
     /** Sends no further acquire or renewal. */

@@ -97,6 +97,12 @@ final class Commands {
                 from(COORDINATOR), key(id), Optional.empty(), OptionalLong.of(ttlMillis), Principal.ANYBODY);
     }
 
+    /** Renews the {@code nth} grant, and no other. */
+    static LockCommand renewGrant(String id, int nth) {
+        return new LockCommand.Renew(
+                from(COORDINATOR), key(id), Optional.of(ShardBench.nth(nth)), OptionalLong.empty(), Principal.ANYBODY);
+    }
+
     /** Confirms the grant with the {@code nth} token of the shard. */
     static LockCommand confirm(String id, int nth) {
         return confirm(id, COORDINATOR, nth);

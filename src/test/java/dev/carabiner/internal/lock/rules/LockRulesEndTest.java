@@ -7,6 +7,7 @@ import static dev.carabiner.internal.lock.rules.Commands.confirm;
 import static dev.carabiner.internal.lock.rules.Commands.exclusive;
 import static dev.carabiner.internal.lock.rules.Commands.release;
 import static dev.carabiner.internal.lock.rules.Commands.renew;
+import static dev.carabiner.internal.lock.rules.Commands.renewGrant;
 import static dev.carabiner.internal.lock.rules.Commands.shared;
 import static dev.carabiner.internal.lock.rules.Commands.tryFor;
 import static dev.carabiner.internal.lock.rules.Commands.waitFor;
@@ -14,6 +15,7 @@ import static dev.carabiner.internal.lock.rules.ShardBench.message;
 import static dev.carabiner.internal.lock.rules.ShardBench.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.internal.values.FencingToken;
 import dev.carabiner.internal.values.LockName;
 import java.time.Duration;
 import java.util.List;
@@ -210,6 +212,17 @@ final class LockRulesEndTest {
         assertThat(bench.say(release("a", 2))).isEqualTo(bench.released(2));
         assertThat(bench.say(release("a", 2))).isEqualTo(bench.released(2));
         assertThat(refusal(bench.say(release("a", 1)))).isEqualTo(Refusal.LOST);
+    }
+
+    @Test
+    void leaseGrantedAgainAfterTheLossOfTheRegister_isLostToItsFirstToken() {
+        bench.say(tryFor(exclusive("a")));
+        ShardBench next = bench.loseRegisterAt(ShardBench.WALL + 5_000);
+        FencingToken second = ((LockReply.Granted) next.say(tryFor(exclusive("a")))).token();
+
+        assertThat(refusal(next.say(renewGrant("a", 1)))).isEqualTo(Refusal.LOST);
+        assertThat(refusal(next.say(release("a", 1)))).isEqualTo(Refusal.LOST);
+        assertThat(next.say(renew("a"))).isEqualTo(new LockReply.Renewed(second, Commands.TTL));
     }
 
     @Test
