@@ -1,9 +1,10 @@
 import uuid
-from contextlib import closing
+from contextlib import ExitStack, closing
 
 import pytest
 
 from members import TIMEOUT, Cluster
+from scripted import ScriptedMember
 
 
 @pytest.fixture(scope="session")
@@ -31,3 +32,10 @@ def name():
 def state(client, name):
     """Reads the test's lock."""
     return lambda: client.call("lock.get", lock=name)
+
+
+@pytest.fixture
+def scripted():
+    """Starts a `ScriptedMember`."""
+    with ExitStack() as stack:
+        yield lambda *arguments: stack.enter_context(closing(ScriptedMember(*arguments)))

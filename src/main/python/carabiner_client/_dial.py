@@ -54,7 +54,10 @@ class Round:
             return None
         ips = list({str(entry[4][0]) for entry in found})
         chance.shuffle(ips)
-        return await _first_of([(_OVERLAP_DELAY, functools.partial(self._dial, address, ip)) for ip in ips])
+        socket = await _first_of([(_OVERLAP_DELAY, functools.partial(self._dial, address, ip)) for ip in ips])
+        if socket:
+            socket.has_siblings = len(ips) > 1
+        return socket
 
     async def _dial(self, address: Address, ip: str) -> Socket | None:
         socket = Socket(address)

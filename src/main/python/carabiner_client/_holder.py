@@ -220,7 +220,6 @@ class Holder(Requester):
                 continue
             hold = self._hold_until - now() if self._state.used else 0
             args = self._ids | {"after": millis(hold)} if hold > 0 else self._ids
-            socket.expect_service()
             outcome = await self.ask(socket, op, args, now() + CALL_TIMEOUT)
             if isinstance(outcome, LostError) and not is_retry and not outcome.details.get("repeated"):
                 self._state.loss = self._state.loss or outcome.message

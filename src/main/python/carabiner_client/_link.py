@@ -8,19 +8,13 @@ from collections.abc import Callable
 from datetime import datetime
 
 from ._dial import Round
-from ._errors import AccessError, CarabinerError, Json, Outcome, failure
+from ._errors import AccessError, CarabinerError, Json, failure
+from ._failover import TICK_INTERVAL
 from ._runtime import backoff, chance, log, now
 from ._secrets import Secrets
 from ._settings import Address, Settings
 from ._socket import Socket
 
-# Silence is counted in ticks, so that a stall of this process is not blamed on the member.
-_TICK_INTERVAL = 0.25
-_PING_TICKS = 5
-_SILENCE_TICKS = 13
-_PROBE_INTERVAL = 1
-_PROBE_TIMEOUT = 3
-_BURST_LIMIT = 200  # With more pending requests, a member that has a quorum may be late.
 _CLOSE_DELAY = 1  # An abandoned socket stays open until its waits have reached the next member (R3).
 _STABLE_PERIOD = 1
 _DISCOVERY_LIMIT = 64
@@ -124,29 +118,23 @@ class Link:
         chance.shuffle(self._discovered)
 
     async def _watch(self, socket: Socket) -> str:
-        """Returns why to leave this member. One that is merely slow keeps the client, which would add load (R3)."""
-        probe: asyncio.Future[Outcome] | None = None
-        probed = -math.inf
+        """Returns why to leave this member."""
+        policy = socket.failover
         while True:
-            await asyncio.wait([socket.closed], timeout=_TICK_INTERVAL)
+            await asyncio.wait([socket.closed], timeout=TICK_INTERVAL)
             if socket.closed.done():
                 return socket.closed.result().message
-            socket.quiet_ticks += 1
-            if socket.quiet_ticks == _PING_TICKS:
+            policy.tick(now())
+            if reason := policy.reason_to_leave(has_others=self._has_others(socket)):
+                return f"{socket.address} {reason}"
+            if policy.take_ping():
                 socket.call("ping", {})
-            if socket.quiet_ticks >= _SILENCE_TICKS:
-                return f"{socket.address} is silent"
-            if socket.owing_for() < _PROBE_INTERVAL:
-                probe = None
-            elif now() >= socket.overdue_at and len(socket.pending) <= _BURST_LIMIT:
-                return f"{socket.address} serves no request"
-            elif probe and not probe.done():
-                if now() - probed >= _PROBE_TIMEOUT:
-                    return f"{socket.address} is stuck"
-            elif probe and isinstance(health := probe.result(), CarabinerError) and health.details.get("noQuorum"):
-                return f"{socket.address}: {health.message}"
-            elif now() - probed >= _PROBE_INTERVAL and socket.offers("cluster.health"):
-                probe, probed = socket.call("cluster.health", {}), now()
+            if policy.take_probe():
+                probe = socket.call("cluster.health", {})
+                probe.add_done_callback(lambda done: policy.on_probe_response(done.result()))
+
+    def _has_others(self, socket: Socket) -> bool:
+        return socket.has_siblings or len({*self._settings.addresses, *self._discovered}) > 1
 
     async def _refresh_credential(self, socket: Socket) -> None:
         """Presents a new credential halfway to each expiry (A2). If that fails, the member closes the socket."""

@@ -5,7 +5,7 @@ from collections.abc import Callable
 
 from ._errors import CarabinerError, Json, Outcome, parse_failure
 from ._requester import RESPONSE_TIMEOUT
-from ._socket import PATIENCE, Socket, encode
+from ._socket import Socket, encode
 from ._terms import millis
 
 _GATHERING_DELAY = 0.05
@@ -23,7 +23,6 @@ class Renewals:
 
     def send(self, socket: Socket, lease: Json, ttl: float, respond: Callable[[Outcome], None]) -> float:
         """Returns after how many seconds the renewal counts as unanswered (H3)."""
-        socket.expect_service(min(PATIENCE, ttl / 2))
         if socket.offers("renew.timeout"):
             timeout = min(max(ttl * 2 / 3, _LEAST_TIMEOUT), _LONGEST_TIMEOUT)
             options, unanswered = {"timeout": millis(timeout)}, timeout + 1

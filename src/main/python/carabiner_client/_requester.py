@@ -62,7 +62,7 @@ class Requester:
         request = socket.send(op, args, respond)
         while outcome is None and self.link.socket is socket and now() < until and not self.stopped:
             await self.pause(until)
-        socket.pending.pop(request, None)
+        socket.forget(request)
         return outcome
 
     async def call_once(self, op: str, args: Json) -> Outcome:
@@ -71,7 +71,5 @@ class Requester:
         except CarabinerError as error:
             return error
         wait = args["wait"] / 1000 if isinstance(args.get("wait"), int) else 0
-        if not wait:
-            socket.expect_service(CALL_TIMEOUT - 1)
         outcome = await self.ask(socket, op, args, now() + max(0, wait) + CALL_TIMEOUT)
         return failure("internal", f"{op} may or may not have been executed") if outcome is None else outcome

@@ -7,7 +7,6 @@ no proxies, redirects, pings or compression of its own.
 import asyncio
 import itertools
 import json
-import math
 import ssl
 from collections.abc import Callable
 from typing import cast
@@ -20,18 +19,15 @@ from websockets.typing import Subprotocol
 from websockets.uri import parse_uri
 
 from ._errors import CarabinerError, Json, Outcome, failure, parse_failure
+from ._failover import FailoverPolicy
 from ._runtime import log, now, settle
 from ._settings import Address
-
-# How long a member may fail to serve a request before the client tries another one.
-PATIENCE = 6.0
-_FORGETTING_DELAY = 4.5  # Longer than a retry takes to be refused again.
 
 _SUBPROTOCOLS = [Subprotocol("carabiner.v1"), Subprotocol("carabiner.members")]
 _RESPONSE_BYTES_LIMIT = 32 << 20
 _MOVED = 4000  # The close code with which a member keeps all leases.
 _REFUSALS = {401: "unauthenticated", 403: "forbidden"}
-_CONNECTION_OPS = ("auth", "ping", "cluster.health")
+_CONNECTION_OPS = ("auth", "ping", "cluster.health")  # A member answers these even if it serves nothing.
 
 # At the level DEBUG, websockets logs each frame, and so the credential.
 _frame_log = log.getChild("frames")
@@ -59,11 +55,9 @@ class Socket(asyncio.Protocol):
         self.closed: asyncio.Future[CarabinerError] = self._loop.create_future()
         self.on_event: Callable[[str, Json], None] = lambda name, data: None
         self.identity: Json = {}  # The result of `auth`.
-        self.pending: dict[int, tuple[str, Callable[[Outcome], None]]] = {}
-        self.quiet_ticks = 0
-        # Since when the member owes a useful response, and when that is overdue.
-        self._owes_since = self.overdue_at = math.inf
-        self._expected_at = -math.inf
+        self.has_siblings = False  # Whether its host has further IP addresses.
+        self.failover = FailoverPolicy(self.offers, now())
+        self._pending: dict[int, tuple[str, Callable[[Outcome], None]]] = {}
         self._protocol = ClientProtocol(
             parse_uri(str(address)), subprotocols=_SUBPROTOCOLS, max_size=_RESPONSE_BYTES_LIMIT, logger=_frame_log
         )
@@ -79,13 +73,15 @@ class Socket(asyncio.Protocol):
         return feature in self.welcome.result().get("features", ())
 
     def send(self, op: str, args: Json, respond: Callable[[Outcome], None]) -> int:
-        """Returns the key in `pending`. `respond` is never called if the socket ends first."""
+        """Returns the ID for `forget`. `respond` is never called if the socket ends first."""
         request_id = next(self._ids)
         message = encode({"id": request_id, "op": op, "args": args}).encode()
         if len(message) > self.frame_bytes:
             respond(failure("too_large", f"{op}: {len(message)} bytes (expected: at most {self.frame_bytes})"))
         elif self._protocol.state is State.OPEN:
-            self.pending[request_id] = op, respond
+            self._pending[request_id] = op, respond
+            if op not in _CONNECTION_OPS:
+                self.failover.on_sent(request_id, op, args, now())
             self._protocol.send_text(message)
             if not self._flushing:
                 self._flushing = True
@@ -97,18 +93,9 @@ class Socket(asyncio.Protocol):
         self.send(op, args, lambda outcome: settle(response, outcome))
         return response
 
-    def expect_service(self, within: float = PATIENCE) -> None:
-        self._owes_since = min(self._owes_since, now())
-        self.overdue_at = min(self.overdue_at, now() + within)
-        self._expected_at = now()
-
-    def owing_for(self) -> float:
-        """Returns for how long the member has served nothing. A refusal is forgotten once only waits are open."""
-        if self._owes_since <= self._expected_at < now() - _FORGETTING_DELAY and all(
-            op in ("lock.acquire", *_CONNECTION_OPS) for op, _ in self.pending.values()
-        ):
-            self._owes_since = self.overdue_at = math.inf
-        return max(0, now() - self._owes_since)
+    def forget(self, request_id: int) -> None:
+        self._pending.pop(request_id, None)
+        self.failover.forget(request_id)
 
     def close(self) -> None:
         if self._protocol.state is State.OPEN:
@@ -125,7 +112,7 @@ class Socket(asyncio.Protocol):
         self._abort()  # Otherwise Python 3.10 warns of an unclosed transport.
 
     def data_received(self, data: bytes) -> None:
-        self.quiet_ticks = 0
+        self.failover.on_received(now())
         self._protocol.receive_data(data)
         try:
             for event in self._protocol.events_received():
@@ -158,15 +145,14 @@ class Socket(asyncio.Protocol):
                     self.on_event(name, message.get("data", {}))
 
     def _on_response(self, message: Json) -> None:
-        if message["id"] not in self.pending:
+        if message["id"] not in self._pending:
             return
-        op, respond = self.pending.pop(message["id"])
+        op, respond = self._pending.pop(message["id"])
+        outcome = message["result"] if message["ok"] else parse_failure(message["error"])
         if op not in _CONNECTION_OPS:
-            if message["ok"] or message["error"]["code"] not in ("unavailable", "internal"):
-                self._owes_since = self.overdue_at = math.inf
-            else:
-                self.expect_service()
-        respond(message["result"] if message["ok"] else parse_failure(message["error"]))
+            self.failover.forget(message["id"])
+            self.failover.on_response(op, outcome)
+        respond(outcome)
 
     def _flush(self) -> None:
         self._flushing = False
