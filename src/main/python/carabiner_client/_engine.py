@@ -67,12 +67,9 @@ class Engine:
     def call(self, op: str, args: Json, tell: Callable[[Outcome], None]) -> None:
         called_at = now()
 
-        async def run(requester: Requester) -> None:
-            tell(await requester.call_once(op, args))
-
         def begin() -> None:
             requester = Requester(self._link, called_at)
-            self._spawn(requester, run(requester), tell)
+            self._spawn(requester, requester.call_once(op, args, tell), tell)
 
         self._submit(begin)
 

@@ -6,14 +6,13 @@ a request (H1), and only the caller begins a release.
 
 import functools
 import math
-import os
 from collections import deque
 from collections.abc import Callable
 
 from ._errors import CarabinerError, HeldError, Json, LostError, Outcome, WaitTimeoutError, client_closed, failure
 from ._link import Link
 from ._renewals import Renewals
-from ._requester import CALL_TIMEOUT, RESPONSE_TIMEOUT, Requester
+from ._requester import CALL_TIMEOUT, RESPONSE_TIMEOUT, UNKNOWN_OUTCOMES, Requester, new_lease_id
 from ._runtime import backoff, chance, log, now, this_process
 from ._socket import Socket
 from ._terms import Terms, millis
@@ -21,7 +20,6 @@ from ._terms import Terms, millis
 _CLOCK_DRIFT = 0.01
 _STOPPING_TIME = 0.02
 _EARLY_RENEWALS_PER_SECOND = 500  # After a failover (R2).
-_UNKNOWN_OUTCOMES = ("unavailable", "internal")
 
 
 class LeaseState:
@@ -71,7 +69,6 @@ class Holder(Requester):
         self._ids: Json = {}
         self._lost_tokens: set[int] = set()
         self._may_hold = False  # Whether the cluster may have a wait or a lease with this ID.
-        self._ending = False
         self._leaves_to_expire = False
         self._ttl = self._terms.ttl
         self._hold_until = -math.inf
@@ -79,13 +76,11 @@ class Holder(Requester):
 
     def release(self) -> None:
         """The caller is done with the wait or the lease."""
-        if not self._ending:
-            self._ending = True
-            super().stop()
+        super().stop()
 
     def stop(self) -> None:
         """Ends a wait. Work may still run under a lease, so that is left to expire."""
-        if not self._ending and self._state.token:
+        if not self.ending and self._state.token:
             self._leaves_to_expire = True
             self._lose("it was never released, and is left to expire")
         self.release()
@@ -106,19 +101,18 @@ class Holder(Requester):
             while not self.stopped:
                 await self.pause(math.inf)
         del self.link.loss_listeners[self._ids["leaseId"]]
-        self._ending, self.stopped = True, False
         if self._may_hold and not self._leaves_to_expire:
-            await self._give_back()
+            await self._release_or_cancel()
 
     async def _acquire(self) -> Socket:
         """Returns the socket that has brought the grant."""
-        deadline = self._state.called_at + self._terms.wait
-        give_up_at = deadline + RESPONSE_TIMEOUT
+        self.wait_end = self._state.called_at + self._terms.wait
+        until = math.inf
         pauses = backoff()
         self._take_new_id()
         while True:
-            socket = await self.connected(give_up_at)
-            outcome = await self._request_grant(socket, deadline)
+            socket = await self.connected(min(until, max(self.wait_end, self.link.disconnected_at) + RESPONSE_TIMEOUT))
+            outcome = await self._request_grant(socket, until)
             if self.stopped:
                 raise client_closed()
             if isinstance(outcome, dict):
@@ -126,40 +120,41 @@ class Holder(Requester):
             error = outcome or failure("unavailable", f"{socket.address} has not responded")
             if isinstance(error, HeldError | WaitTimeoutError | LostError):
                 self._take_new_id()  # An ID can end before its caller's wait does.
-                if now() >= deadline - _STOPPING_TIME and not isinstance(error, LostError):
+                if now() >= self.wait_end - _STOPPING_TIME and not isinstance(error, LostError):
                     raise error
-            elif error.code not in _UNKNOWN_OUTCOMES and "retryAfter" not in error.details:
+            elif error.code not in UNKNOWN_OUTCOMES and "retryAfter" not in error.details:
                 raise error
             retry_at = now() + (max(error.details.get("retryAfter", 0), next(pauses)) if outcome else 0)
-            if retry_at >= give_up_at:
+            if outcome and retry_at >= self.wait_end:  # Only an acquire that is left unanswered needs longer.
+                until = self.wait_end + RESPONSE_TIMEOUT
+            if retry_at >= self.bounded(until):
                 raise error
             await self.pause(retry_at)
 
     def _take_new_id(self) -> None:
         self.link.loss_listeners.pop(self._ids.get("leaseId", ""), None)
-        self._ids = {"lock": self._terms.name, "leaseId": os.urandom(16).hex()}
+        self._ids = {"lock": self._terms.name, "leaseId": new_lease_id()}
         self.link.loss_listeners[self._ids["leaseId"]] = self._on_lost_event
         self._may_hold = False
 
-    async def _request_grant(self, socket: Socket, deadline: float) -> Outcome | None:
+    async def _request_grant(self, socket: Socket, until: float) -> Outcome | None:
         terms, limits = self._terms, socket.welcome.result()
         _check_time("ttl", terms.ttl, limits["ttl"]["min"], limits["ttl"]["max"])
         _check_time("at_least", terms.at_least, 0, limits["ttl"]["max"])
         sent, longest = now(), limits["wait"]["max"] / 1000
-        wait = min(max(deadline - sent, 0.001), longest) if terms.wait else 0
-        is_partial = 0 < longest < deadline - sent  # The request is then sent again before its wait ends (L3).
-        until = sent + 0.8 * longest if is_partial else deadline + RESPONSE_TIMEOUT
+        wait = min(max(self.wait_end - sent, 0.001), longest) if terms.wait else 0
+        is_partial = 0 < longest < self.wait_end - sent  # The request is then sent again before its wait ends (L3).
         self._ids.pop("token", None)
         args = self._ids | terms.mode | {"ttl": millis(terms.ttl), "wait": millis(wait), "holder": self._display_name}
         self._may_hold = True
-        grant = await self.ask(socket, "lock.acquire", args, until)
+        grant = await self.ask(socket, "lock.acquire", args, sent + 0.8 * longest if is_partial else until)
         if not isinstance(grant, dict):
             return grant
         self._ids["token"] = grant["token"]
         self._count_from(sent + grant["waited"] / 1000 * (1 - _CLOCK_DRIFT), grant)
         if self._state.safe_until - now() < self._ttl / 2:  # H2
             sent = now()
-            renewal = await self.ask(socket, "lock.renew", self._ids, sent + RESPONSE_TIMEOUT)
+            renewal = await self.ask(socket, "lock.renew", self._ids, sent + CALL_TIMEOUT)
             if not isinstance(renewal, dict):
                 return renewal
             self._count_from(sent, renewal)
@@ -190,6 +185,7 @@ class Holder(Requester):
             self._lose("no renewal was confirmed within its ttl")
 
     def _on_renewal(self, sent: float, outcome: Outcome) -> None:
+        self.note_response("lock.renew", outcome)
         if isinstance(outcome, LostError):
             self._lose(outcome.message)
         elif isinstance(outcome, CarabinerError):
@@ -204,33 +200,23 @@ class Holder(Requester):
             self._lose("the cluster has ended its lease")
 
     def _lose(self, reason: str) -> None:
-        if not self._ending:
+        if not self.ending:
             self._state.loss = self._state.loss or reason
             self._state.over = True
             self.wake()
 
-    async def _give_back(self) -> None:
+    async def _release_or_cancel(self) -> None:
         """Releases or cancels, until a member confirms it or it no longer matters (L4, L5)."""
         op = "lock.release" if self._state.used else "lock.cancel"
-        until = now() + max(self._ttl, RESPONSE_TIMEOUT)
-        pauses, is_retry = backoff(), False
-        while now() < until:
-            if not (socket := self.link.socket):
-                await self.pause(until)
-                continue
-            hold = self._hold_until - now() if self._state.used else 0
-            args = self._ids | {"after": millis(hold)} if hold > 0 else self._ids
-            outcome = await self.ask(socket, op, args, now() + CALL_TIMEOUT)
-            if isinstance(outcome, LostError) and not is_retry and not outcome.details.get("repeated"):
-                self._state.loss = self._state.loss or outcome.message
-            if isinstance(outcome, dict | LostError):
-                return
-            if outcome and outcome.code not in (*_UNKNOWN_OUTCOMES, "too_many"):
-                break
-            is_retry = True
-            await self.pause(now() + (next(pauses) if outcome else 0))
-        if self._state.used:
+        outcome = await self.give_back(op, self._args_to_give_back, now() + max(self._ttl, RESPONSE_TIMEOUT))
+        if isinstance(outcome, LostError):
+            self._state.loss = self._state.loss or outcome.message
+        elif self._state.used and not isinstance(outcome, dict):
             log.warning("release of lock %s was not confirmed: its lease is left to expire", self._terms.name)
+
+    def _args_to_give_back(self) -> Json:
+        hold = self._hold_until - now() if self._state.used else 0
+        return self._ids | {"after": millis(hold)} if hold > 0 else self._ids
 
 
 def _check_time(field: str, seconds: float, least_millis: int, most_millis: int) -> None:

@@ -28,6 +28,8 @@ class Link:
         self.open_sockets: set[Socket] = set()
         self.failure = failure("unavailable", f"no response from {', '.join(map(str, settings.addresses))}")
         self.refused_at = -math.inf  # When the client read the secrets that all members have refused.
+        self.served_at = -math.inf  # When a lock request was last served, or else the first socket opened.
+        self.disconnected_at = -math.inf
         self.loss_listeners: dict[str, Callable[[int], None]] = {}  # By lease ID. They take the token.
         self._users: dict[Callable[[], None], None] = {}  # In order, so that waits keep theirs at a failover.
         self._needed = asyncio.Event()
@@ -85,6 +87,8 @@ class Link:
     async def _use(self, socket: Socket) -> None:
         log.debug("connected to %s", socket.address)
         self.socket = socket
+        if self.served_at == -math.inf:
+            self.served_at = now()
         self.open_sockets.add(socket)
         socket.closed.add_done_callback(lambda _: self.open_sockets.remove(socket))
         socket.on_event = self._on_event
@@ -95,7 +99,7 @@ class Link:
         self.failure = failure("unavailable", await self._watch(socket))
         refreshing.cancel()
         log.info("%s", self.failure.message)
-        self.socket = None
+        self.socket, self.disconnected_at = None, now()
         self._wake_users()
 
     def _wake_users(self) -> None:

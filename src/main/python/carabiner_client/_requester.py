@@ -3,14 +3,23 @@
 import asyncio
 import copy
 import math
+import os
+from collections.abc import Callable
 
-from ._errors import CarabinerError, Json, Outcome, client_closed, failure
+from ._errors import CarabinerError, HeldError, Json, LostError, Outcome, WaitTimeoutError, client_closed, failure
+from ._failover import seconds_in
 from ._link import Link
-from ._runtime import now, settle
+from ._runtime import backoff, now, settle
 from ._socket import Socket
+from ._terms import millis
 
-RESPONSE_TIMEOUT = 4  # How long after its wait a request may stay unanswered (L2).
+RESPONSE_TIMEOUT = 4  # How long after its wait a request may be refused, or lack a connection (L2).
+_UNSERVED_TIMEOUT = 4.8  # The client leaves a stuck member after 4 s, and the next one needs time to grant.
 CALL_TIMEOUT = 10  # Even a busy member responds within this time.
+UNKNOWN_OUTCOMES = ("unavailable", "internal")
+
+_LOCK_OPS = ("lock.acquire", "lock.renew", "lock.release", "lock.cancel")
+_SERVED_OUTCOMES = (dict, HeldError, WaitTimeoutError, LostError)
 
 
 class Requester:
@@ -19,6 +28,8 @@ class Requester:
     def __init__(self, link: Link, called_at: float) -> None:
         self.link = link
         self.stopped = False  # While this is set, all waits end at once.
+        self.ending = False  # Once this is set, `stop` does nothing, so that it cannot interrupt `give_back`.
+        self.wait_end = math.inf  # Of the acquire that this task makes, if any.
         self._called_at = called_at
         self._loop = asyncio.get_running_loop()
         self._woken: asyncio.Future[None] | None = None
@@ -28,8 +39,17 @@ class Requester:
             settle(self._woken, None)
 
     def stop(self) -> None:
-        self.stopped = True
-        self.wake()
+        if not self.ending:
+            self.ending = self.stopped = True
+            self.wake()
+
+    def bounded(self, until: float) -> float:
+        """Returns that time, or the earlier one at which an acquire gives up. Each served request postpones that."""
+        return min(until, max(self.wait_end, self.link.served_at) + _UNSERVED_TIMEOUT, self.wait_end + CALL_TIMEOUT)
+
+    def note_response(self, op: str, outcome: Outcome) -> None:
+        if op in _LOCK_OPS and isinstance(outcome, _SERVED_OUTCOMES):
+            self.link.served_at = now()
 
     async def pause(self, until: float) -> None:
         """Returns at that time, or when anything has changed."""
@@ -45,9 +65,9 @@ class Requester:
         while not self.stopped:
             if self.link.socket:
                 return self.link.socket
-            if self.link.refused_at >= self._called_at or now() >= until:
+            if self.link.refused_at >= self._called_at or now() >= self.bounded(until):
                 raise copy.copy(self.link.failure)  # Each caller adds its own traceback.
-            await self.pause(until)
+            await self.pause(self.bounded(until))
         raise client_closed()
 
     async def ask(self, socket: Socket, op: str, args: Json, until: float) -> Outcome | None:
@@ -57,19 +77,55 @@ class Requester:
         def respond(response: Outcome) -> None:
             nonlocal outcome
             outcome = response
+            self.note_response(op, response)
             self.wake()
 
         request = socket.send(op, args, respond)
-        while outcome is None and self.link.socket is socket and now() < until and not self.stopped:
-            await self.pause(until)
-        socket.forget(request)
+        while outcome is None:
+            if self.link.socket is not socket or self.stopped or now() >= (end := self.bounded(until)):
+                socket.forget(request)
+                break
+            await self.pause(end)
         return outcome
 
-    async def call_once(self, op: str, args: Json) -> Outcome:
+    async def call_once(self, op: str, args: Json, tell: Callable[[Outcome], None]) -> None:
         try:
             socket = await self.connected(now() + RESPONSE_TIMEOUT)
         except CarabinerError as error:
-            return error
-        wait = args["wait"] / 1000 if isinstance(args.get("wait"), int) else 0
-        outcome = await self.ask(socket, op, args, now() + max(0, wait) + CALL_TIMEOUT)
-        return failure("internal", f"{op} may or may not have been executed") if outcome is None else outcome
+            tell(error)
+            return
+        wait, own_id = seconds_in(args, "wait"), None
+        if op == "lock.acquire":
+            self.wait_end = self._called_at + wait
+            if wait:
+                args["wait"] = max(1, millis(self.wait_end - now()))
+            if args.get("leaseId") is None:
+                own_id = args["leaseId"] = new_lease_id()
+        outcome = await self.ask(socket, op, args, now() + wait + CALL_TIMEOUT)
+        if outcome is None:
+            outcome = failure("internal", f"{op} may or may not have been executed")
+        tell(outcome)
+        if own_id and isinstance(outcome, CarabinerError) and outcome.code in UNKNOWN_OUTCOMES:
+            ids = {"lock": args.get("lock"), "leaseId": own_id}  # The caller cannot cancel without this ID (L4).
+            await self.give_back("lock.cancel", lambda: ids, now() + CALL_TIMEOUT)
+
+    async def give_back(self, op: str, args: Callable[[], Json], until: float) -> Outcome | None:
+        """Sends a release or a cancel until its outcome is known (L5). Returns None if it never is."""
+        self.ending, self.stopped, self.wait_end = True, False, math.inf
+        pauses, is_retry = backoff(), False
+        while now() < until:
+            if not (socket := self.link.socket):
+                await self.pause(until)
+                continue
+            outcome = await self.ask(socket, op, args(), now() + CALL_TIMEOUT)
+            if isinstance(outcome, LostError) and (is_retry or outcome.details.get("repeated")):
+                return {}  # An earlier try may have succeeded.
+            if isinstance(outcome, dict) or (outcome and outcome.code not in (*UNKNOWN_OUTCOMES, "too_many")):
+                return outcome
+            is_retry = True
+            await self.pause(now() + (next(pauses) if outcome else 0))
+        return None
+
+
+def new_lease_id() -> str:
+    return os.urandom(16).hex()
