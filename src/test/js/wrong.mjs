@@ -191,6 +191,23 @@ const WRONG = {
     let reads = 0;
     return changing({ out: message => (message.op === 'watch.start' && reads++ > 0 ? null : message) });
   },
+
+  // These only get a warning.
+  hasty: () =>
+    changing({
+      back: (message, socket) => {
+        if (message.error?.code === 'unavailable') {
+          socket.close(4000);
+        }
+        return message;
+      },
+    }),
+  'never-probing': () =>
+    changing({
+      back: message => (message.event === 'welcome' ? { ...message, data: { ...message.data, features: [] } } : message),
+    }),
+  trusting: () =>
+    changing({ out: (message, socket) => (message.op === 'cluster.health' ? swallow(message, socket) : message) }),
 };
 
 await Promise.all(

@@ -21,7 +21,7 @@ def test_client_breaks_no_rule():
             connection.request(method, path)
             return connection.getresponse().read().decode()
 
-    with running([*CARABINER, "conform", f"--port={port}"], stdout=subprocess.PIPE) as kit:
+    with running([*CARABINER, "conform", f"--port={port}", "--json"], stdout=subprocess.PIPE) as kit:
         until(lambda: socket.create_connection(("127.0.0.1", port))).close()
         while text := ask("GET", "/task"):
             task = json.loads(text)
@@ -30,9 +30,10 @@ def test_client_breaks_no_rule():
                 holding = pool.submit(hold, client, task, lambda what: ask("POST", f"/report/{what}"))
                 wait([holding], task.get("close", 60_000) / 1000)
             holding.result()
-        print(kit.communicate(timeout=TIMEOUT)[0])
+        result = kit.communicate(timeout=TIMEOUT)[0]
 
-    assert kit.returncode == 0
+    assert kit.returncode == 0, result
+    assert json.loads(result)["warnings"] == []
 
 
 def hold(client, task, report):

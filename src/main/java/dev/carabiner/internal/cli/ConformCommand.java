@@ -31,6 +31,9 @@ import picocli.CommandLine.Spec;
             "The page \"WebSocket\" of the documentation lists the rules and explains how to write the"
                     + " small program that drives the client. Exits when that program has finished all tasks, after a"
                     + " minute or two.",
+            "",
+            "The last three tasks test failover from a member that is slow, has no quorum, or is stuck. They only"
+                    + " print warnings, and never change the exit status.",
             ""
         },
         exitCodeListHeading = "%nExit status:%n",
@@ -116,7 +119,12 @@ final class ConformCommand implements Callable<Integer> {
                             new JsonArray(result.verdicts().stream()
                                     .map(RuleVerdict::toJson)
                                     .toList()))
-                    .put("omitted", new JsonArray(result.omitted()));
+                    .put("omitted", new JsonArray(result.omitted()))
+                    .put(
+                            "warnings",
+                            new JsonArray(result.warnings().stream()
+                                    .map(RuleVerdict.Breach::toJson)
+                                    .toList()));
             terminal.out().printJson(document.encode());
         } else {
             TextTable table = new TextTable("RULE", "VERDICT", "WHAT IT ASKS FOR");
@@ -125,6 +133,8 @@ final class ConformCommand implements Callable<Integer> {
                             table.add(one.rule().name(), one.word(), one.rule().summary()));
             table.print(terminal.out());
             result.verdicts().forEach(this::explain);
+            result.warnings().forEach(one -> terminal.out()
+                    .println("warning in " + one.scenario() + ": " + TextTable.printable(one.what())));
             result.omitted()
                     .forEach(name -> terminal.out().println("not judged, because this machine is too busy: " + name));
         }

@@ -94,5 +94,6 @@ public final class CommandSurface {
                 "field ring --what-if --json ", report.json(WhatIf.of(ring, ProposedChange.parse("add:b")), keys));
         RuleVerdict verdict = new RuleVerdict(Rule.C1, true, List.of(new RuleVerdict.Breach("scenario", "what")));
         surface.addFields("field conform --json .rules[]", verdict.toJson());
+        surface.addFields("field conform --json .warnings[]", new RuleVerdict.Breach("scenario", "what").toJson());
     }
 }

@@ -43,6 +43,7 @@ class ConformCommandIT {
                         .allSatisfy(rule -> assertThat(rule.getJsonArray("breaches"))
                                 .as(rule.getString("rule"))
                                 .isEmpty());
+                assertThat(result.getJsonArray("warnings")).isEmpty();
                 assertThat(status).isZero();
             } finally {
                 program.destroyForcibly();
@@ -63,6 +64,27 @@ class ConformCommandIT {
 
                 assertThat(kit.out()).anyMatch(line -> line.matches("H6 +broken .*"));
                 assertThat(status).isEqualTo(1);
+            } finally {
+                program.destroyForcibly();
+            }
+        }
+    }
+
+    @Test
+    void conform_ofAClientThatFailsOverTooSoon_warnsAndExitsWith0() throws Exception {
+        Path node = JavaScript.node();
+        try (ChildProcess kit =
+                ChildProcess.start(directory, Map.of(), "conform", "--port", "0", "--only", "no-quorum")) {
+            kit.awaitStart("waiting for a client", TestJvm.TIMEOUT);
+            Process program = JavaScript.start(node, "--experimental-websocket", "wrong.mjs", "hasty=" + urlIn(kit));
+            try {
+                int status = kit.awaitExit(Duration.ofMinutes(1));
+                assumeTrue(kit.out().stream().noneMatch(line -> line.contains("too busy")), "the machine is too busy");
+
+                assertThat(kit.out())
+                        .anyMatch(line -> line.startsWith("warning in no-quorum: "))
+                        .anyMatch(line -> line.matches("R3 +not seen .*"));
+                assertThat(status).isZero();
             } finally {
                 program.destroyForcibly();
             }

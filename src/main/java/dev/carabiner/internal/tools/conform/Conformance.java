@@ -18,11 +18,13 @@ public final class Conformance {
      *
      * @param verdicts one for each rule, in the order of the page
      * @param omitted the scenarios that could not be judged, because this process was paused
+     * @param warnings what was wrong in the scenarios that only warn
      */
-    public record Result(List<RuleVerdict> verdicts, List<String> omitted) {
+    public record Result(List<RuleVerdict> verdicts, List<String> omitted, List<RuleVerdict.Breach> warnings) {
         public Result {
             verdicts = List.copyOf(verdicts);
             omitted = List.copyOf(omitted);
+            warnings = List.copyOf(warnings);
         }
 
         public boolean isKept() {
@@ -55,9 +57,9 @@ public final class Conformance {
     /**
      * Completes when the client has done all tasks. Fails with a
      * {@link java.util.concurrent.TimeoutException} if none comes, or if it does not ask for the
-     * next task.
+     * next task while one that can break a rule is left.
      */
     public Future<Result> result() {
-        return member.done().map(course -> new Result(course.verdicts(), course.omitted()));
+        return member.done().map(course -> new Result(course.verdicts(), course.omitted(), course.warnings()));
     }
 }

@@ -28,6 +28,7 @@ final class Course {
     private final Deque<Scenario> left;
     private final Set<Rule> seen = EnumSet.noneOf(Rule.class);
     private final Map<Rule, List<Breach>> breaches = new EnumMap<>(Rule.class);
+    private final Map<Rule, List<Breach>> warnings = new EnumMap<>(Rule.class);
     private final List<String> omitted = new ArrayList<>();
     /** The rules that the client broke in its first run of this scenario. */
     private Optional<Set<Rule>> suspected = Optional.empty();
@@ -56,6 +57,7 @@ final class Course {
      */
     void take(List<Finding> findings, boolean paused) {
         Scenario scenario = left.element();
+        Map<Rule, List<Breach>> found = scenario.onlyWarns() ? warnings : breaches;
         Set<Rule> broken = findings.stream()
                 .filter(Finding::isBreach)
                 .map(Finding::rule)
@@ -67,26 +69,40 @@ final class Course {
             }
             return;
         }
-        broken.removeAll(breaches.keySet()); // These need no further proof.
+        broken.removeAll(found.keySet()); // These need no further proof.
         if (!broken.isEmpty() && suspected.isEmpty()) {
             suspected = Optional.of(broken);
             return;
         }
         Set<Rule> proven = EnumSet.copyOf(broken);
         proven.retainAll(suspected.orElse(Set.of()));
-        proven.addAll(breaches.keySet());
+        proven.addAll(found.keySet());
         for (Finding finding : findings) {
-            seen.add(finding.rule());
+            if (!scenario.onlyWarns()) {
+                seen.add(finding.rule());
+            }
             finding.breach()
                     .filter(what -> proven.contains(finding.rule()))
-                    .ifPresent(what -> add(finding.rule(), new Breach(scenario.name(), what)));
+                    .ifPresent(what -> add(found, finding.rule(), new Breach(scenario.name(), what)));
         }
         moveOn();
     }
 
+    /** Whether the client has had all scenarios in which it can break a rule. */
+    boolean hasOnlyWarningsLeft() {
+        return left.stream().allMatch(Scenario::onlyWarns);
+    }
+
+    /** Ends the course with a warning, because the client has not ended the current scenario. */
+    void abandon(String what) {
+        Scenario scenario = left.element();
+        add(warnings, scenario.about(), new Breach(scenario.name(), what));
+        left.clear();
+    }
+
     /** Adds the first breach of a rule in each scenario; the others say the same. */
-    private void add(Rule rule, Breach breach) {
-        List<Breach> known = breaches.computeIfAbsent(rule, none -> new ArrayList<>());
+    private static void add(Map<Rule, List<Breach>> found, Rule rule, Breach breach) {
+        List<Breach> known = found.computeIfAbsent(rule, none -> new ArrayList<>());
         if (known.stream().noneMatch(one -> one.scenario().equals(breach.scenario()))) {
             known.add(breach);
         }
@@ -101,6 +117,10 @@ final class Course {
     /** The scenarios that were left out, because the kit's own process was paused each time. */
     List<String> omitted() {
         return List.copyOf(omitted);
+    }
+
+    List<Breach> warnings() {
+        return warnings.values().stream().flatMap(List::stream).toList();
     }
 
     List<RuleVerdict> verdicts() {

@@ -15,8 +15,9 @@ import java.util.Locale;
  * @param millis how long the response is late, or how long after the grant it happens
  * @param code the close code
  * @param error the error that is answered
+ * @param details those of the error
  */
-record Fault(String on, int times, Kind kind, long millis, int code, String error) {
+record Fault(String on, int times, Kind kind, long millis, int code, String error, JsonObject details) {
     /** What the member does. */
     enum Kind {
         /** Nothing unusual. */
@@ -51,7 +52,7 @@ record Fault(String on, int times, Kind kind, long millis, int code, String erro
                 .filter(one -> one.label().equals(error))
                 .findFirst()
                 .orElse(ErrorCode.INTERNAL);
-        return new OperationFailure(code, "as the scenario says");
+        return new OperationFailure(code, "as the scenario says", details);
     }
 
     static Fault parse(JsonObject json) {
@@ -61,6 +62,7 @@ record Fault(String on, int times, Kind kind, long millis, int code, String erro
                 Kind.valueOf(json.getString("do").toUpperCase(Locale.ROOT).replace(' ', '_')),
                 json.getLong("millis", 0L),
                 json.getInteger("code", 0),
-                json.getString("error", "unavailable"));
+                json.getString("error", "unavailable"),
+                json.getJsonObject("details", new JsonObject()));
     }
 }

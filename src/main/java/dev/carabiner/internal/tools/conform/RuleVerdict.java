@@ -17,7 +17,12 @@ public record RuleVerdict(Rule rule, boolean seen, List<Breach> breaches) {
     }
 
     /** A broken rule: what was seen, and what was expected. */
-    public record Breach(String scenario, String what) {}
+    public record Breach(String scenario, String what) {
+        /** {@code {"scenario", "what"}}. */
+        public JsonObject toJson() {
+            return new JsonObject().put("scenario", scenario).put("what", what);
+        }
+    }
 
     public boolean isBroken() {
         return !breaches.isEmpty();
@@ -35,10 +40,6 @@ public record RuleVerdict(Rule rule, boolean seen, List<Breach> breaches) {
                 .put("verdict", word())
                 .put(
                         "breaches",
-                        new JsonArray(breaches.stream()
-                                .map(one -> new JsonObject()
-                                        .put("scenario", one.scenario())
-                                        .put("what", one.what()))
-                                .toList()));
+                        new JsonArray(breaches.stream().map(Breach::toJson).toList()));
     }
 }

@@ -1,6 +1,7 @@
 package dev.carabiner.internal.tools.conform;
 
 import dev.carabiner.internal.tools.conform.judge.Entry.Report;
+import dev.carabiner.internal.tools.conform.judge.Impairment;
 import dev.carabiner.internal.tools.conform.judge.Rule;
 import dev.carabiner.internal.tools.conform.judge.Task;
 import io.vertx.core.json.JsonArray;
@@ -25,6 +26,8 @@ import java.util.stream.Collectors;
  * @param credential how many milliseconds a credential lasts that the program got from the kit
  * @param members how many members there are, 1 or 2; with 2, each tells the client of the other
  * @param strange whether messages have unknown fields, and unknown events come between them
+ * @param impairment what the faults amount to, if they befall only the first of two members. That
+ *     member takes probes
  */
 record Scenario(
         String name,
@@ -36,12 +39,18 @@ record Scenario(
         Optional<Long> credential,
         int members,
         boolean strange,
+        Optional<Impairment> impairment,
         List<Fault> faults) {
     private static final long WAIT_MAX = 3_600_000;
 
     Scenario {
         ends = Set.copyOf(ends);
         faults = List.copyOf(faults);
+    }
+
+    /** Whether its findings are warnings, which break no rule and fail no client. */
+    boolean onlyWarns() {
+        return impairment.isPresent();
     }
 
     /** The names of all scenarios, in the order in which a client gets them. */
@@ -86,6 +95,9 @@ record Scenario(
                 Optional.ofNullable(json.getLong("credential")),
                 json.getInteger("members", 1),
                 json.getBoolean("strange", false),
+                Optional.ofNullable(json.getString("impairment"))
+                        .map(word ->
+                                Impairment.valueOf(word.toUpperCase(Locale.ROOT).replace(' ', '_'))),
                 json.getJsonArray("faults", new JsonArray()).stream()
                         .map(fault -> Fault.parse((JsonObject) fault))
                         .toList());

@@ -65,7 +65,7 @@ final class ScenarioRun {
 
     /** Whether a handshake is refused, by the script. */
     boolean refusesHandshake(String member) {
-        boolean refuses = next(CONNECT).kind() == Fault.Kind.REFUSE;
+        boolean refuses = next(member, CONNECT).kind() == Fault.Kind.REFUSE;
         if (refuses) {
             log(new Entry.Rejected(now(), member));
         }
@@ -85,15 +85,16 @@ final class ScenarioRun {
         next.begin();
     }
 
-    /** What happens to the next request for this operation. */
-    Fault next(String op) {
+    /** What happens to the next request for this operation at this member. */
+    Fault next(String member, String op) {
+        boolean isSpared = scenario.impairment().isPresent() && !member.equals(ScriptedMember.MEMBER);
         for (Fault fault : scenario.faults()) {
-            if (fault.on().equals(op) && used.getOrDefault(fault, 0) < fault.times()) {
+            if (!isSpared && fault.on().equals(op) && used.getOrDefault(fault, 0) < fault.times()) {
                 used.merge(fault, 1, Integer::sum);
                 return fault;
             }
         }
-        return new Fault(op, 1, Fault.Kind.SERVE, 0, 0, "");
+        return new Fault(op, 1, Fault.Kind.SERVE, 0, 0, "", new JsonObject());
     }
 
     boolean accepts(String credential) {

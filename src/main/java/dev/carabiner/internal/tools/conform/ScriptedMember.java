@@ -20,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -37,7 +38,9 @@ final class ScriptedMember extends VerticleBase {
     /** How many ticks the kit waits for the client to close its last socket. */
     private static final int CLOSING_TRIES = 30;
 
-    private static final String MEMBER = "conform";
+    /** The name of the member at the port that the program knows. */
+    static final String MEMBER = "conform";
+
     private static final String SOCKETS = "/v1/ws";
     private static final String REPORTS = "/report/";
 
@@ -67,7 +70,7 @@ final class ScriptedMember extends VerticleBase {
         return port;
     }
 
-    /** Completes when the client has had all tasks. Fails if it has stopped to ask for them. */
+    /** Completes when the client has had all tasks. Fails if it has stopped before one that can break a rule. */
     Future<Course> done() {
         return done.future();
     }
@@ -107,7 +110,17 @@ final class ScriptedMember extends VerticleBase {
         paused |= nowNanos - tickedNanos > STALL_LIMIT_MILLIS * 1_000_000;
         tickedNanos = nowNanos;
         run.ifPresent(present -> present.locks().advance(present.now()));
-        taskTimeout.end(nowNanos, port, run.map(ScenarioRun::scenario)).ifPresent(done::tryFail);
+        taskTimeout.end(nowNanos, port, run.map(ScenarioRun::scenario)).ifPresent(this::giveUp);
+    }
+
+    private void giveUp(TimeoutException timeout) {
+        if (run.isPresent() && course.hasOnlyWarningsLeft()) {
+            run = Optional.empty();
+            course.abandon(String.valueOf(timeout.getMessage()));
+            done.tryComplete(course);
+        } else {
+            done.tryFail(timeout);
+        }
     }
 
     private void shakeHands(ServerWebSocketHandshake handshake) {
@@ -161,7 +174,7 @@ final class ScriptedMember extends VerticleBase {
             vertx.setTimer(TICK_INTERVAL_MILLIS, later -> handOut(request, tries - 1));
             return;
         }
-        run.ifPresent(ended -> judge(ended.end()));
+        run.ifPresent(ended -> judge(ended.scenario(), ended.end()));
         run = course.current().map(scenario -> new ScenarioRun(vertx, scenario, spent));
         paused = false;
         taskTimeout = TaskTimeout.begin(System.nanoTime());
@@ -177,8 +190,10 @@ final class ScriptedMember extends VerticleBase {
                 .onFailure(gone -> {});
     }
 
-    private void judge(Transcript transcript) {
-        List<Finding> findings = Judge.judge(transcript);
+    private void judge(Scenario scenario, Transcript transcript) {
+        List<Finding> findings = scenario.impairment()
+                .map(impairment -> Judge.judge(transcript, impairment))
+                .orElseGet(() -> Judge.judge(transcript));
         if (findings.stream().anyMatch(Finding::isBreach)) {
             LOG.log(
                     Level.DEBUG,

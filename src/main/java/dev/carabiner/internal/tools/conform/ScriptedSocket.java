@@ -3,6 +3,8 @@ package dev.carabiner.internal.tools.conform;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.protocol.BadRequests;
+import dev.carabiner.internal.protocol.Op;
+import dev.carabiner.internal.protocol.RenewalTimeout;
 import dev.carabiner.internal.protocol.RequestFrame;
 import dev.carabiner.internal.protocol.WelcomeDocument;
 import dev.carabiner.internal.tools.conform.judge.Entry;
@@ -89,10 +91,18 @@ final class ScriptedSocket {
             run.log(new Entry.Welcomed(run.now(), number, isNamed() && !others.isEmpty()));
         }
         if (isFirst && isNamed()) {
-            WelcomeDocument welcome = new WelcomeDocument(
-                    "conform", member, List.of(member), run.locks().bounds(), others);
-            tell("welcome", welcome.toJson());
+            JsonObject welcome = new WelcomeDocument(
+                            "conform", member, List.of(member), run.locks().bounds(), others)
+                    .toJson();
+            if (takesProbes()) {
+                welcome.put("features", JsonArray.of(Op.CLUSTER_HEALTH.label(), RenewalTimeout.FEATURE));
+            }
+            tell("welcome", welcome);
         }
+    }
+
+    private boolean takesProbes() {
+        return run.scenario().impairment().isPresent();
     }
 
     private void hear(String text) {
@@ -106,7 +116,7 @@ final class ScriptedSocket {
         }
         run.log(new Entry.Asked(
                 run.now(), number, idOf(request), request.op(), request.args().getMap()));
-        serve(request, run.next(request.op()));
+        serve(request, run.next(member, request.op()));
     }
 
     private static JsonObject json(String text) {
@@ -150,9 +160,12 @@ final class ScriptedSocket {
         if (request.op().equals(AUTH)) {
             return authenticate(String.valueOf(request.args().getValue("token")));
         }
-        return credential.isPresent()
-                ? run.locks().call(number, request.op(), request.args(), run.now())
-                : unauthenticated("auth: missing (expected: the first request)");
+        if (credential.isEmpty()) {
+            return unauthenticated("auth: missing (expected: the first request)");
+        }
+        return takesProbes() && request.op().equals(Op.CLUSTER_HEALTH.label())
+                ? Future.succeededFuture(JsonObject.of("contact", 0))
+                : run.locks().call(number, request.op(), request.args(), run.now());
     }
 
     private Future<JsonObject> authenticate(String token) {

@@ -16,6 +16,8 @@ class ConformanceIT {
                 TestCluster.await(Conformance.open(vertx, Conformance.scenarios(), 0, progress -> {}));
         new JavaProgram("http://127.0.0.1:" + conformance.port()).run();
 
-        assertThat(TestCluster.await(conformance.result()).verdicts()).noneMatch(RuleVerdict::isBroken);
+        Conformance.Result result = TestCluster.await(conformance.result());
+        assertThat(result.verdicts()).noneMatch(RuleVerdict::isBroken);
+        assertThat(result.warnings()).isEmpty();
     }
 }

@@ -2,6 +2,7 @@ package dev.carabiner.internal.tools.conform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.internal.tools.conform.RuleVerdict.Breach;
 import dev.carabiner.internal.tools.conform.judge.Finding;
 import dev.carabiner.internal.tools.conform.judge.Rule;
 import java.util.List;
@@ -55,6 +56,32 @@ class CourseTest {
 
         assertThat(course.current()).isEmpty();
         assertThat(verdict(Rule.L1).breaches()).hasSize(2);
+    }
+
+    @Test
+    void breach_inAScenarioThatOnlyWarns_changesNoVerdict() {
+        Course warning = new Course(List.of(Scenario.named("slow-member")));
+        warning.take(List.of(KEPT, BROKEN), false);
+        assertThat(warning.warnings()).isEmpty();
+        warning.take(List.of(KEPT, BROKEN), false);
+
+        assertThat(warning.warnings()).extracting(Breach::scenario).containsExactly("slow-member");
+        assertThat(warning.verdicts()).extracting(RuleVerdict::word).containsOnly("not seen");
+    }
+
+    @Test
+    void client_thatHangsInTheFirstScenarioThatOnlyWarns_hasHadAllOthers() {
+        Course whole = new Course(Scenario.names().stream().map(Scenario::named).toList());
+        while (!whole.current().orElseThrow().onlyWarns()) {
+            assertThat(whole.hasOnlyWarningsLeft()).isFalse();
+            whole.take(List.of(), false);
+        }
+        assertThat(whole.hasOnlyWarningsLeft()).isTrue();
+        whole.abandon("it hangs");
+
+        assertThat(whole.current()).isEmpty();
+        assertThat(whole.warnings()).containsExactly(new Breach("slow-member", "it hangs"));
+        assertThat(whole.verdicts()).noneMatch(RuleVerdict::isBroken);
     }
 
     @Test

@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.carabiner.client.JavaScript;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.internal.tools.conform.judge.Rule;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -48,6 +51,10 @@ class WrongClientsIT {
             Map.entry(Rule.R4, "broken-socket"),
             Map.entry(Rule.R5, "quiet-watch"));
 
+    /** The wrong client for each scenario that only warns. */
+    private static final Map<String, String> WARNED =
+            Map.of("slow-member", "never-probing", "no-quorum", "trusting", "stuck-member", "trusting");
+
     /** A kit does not judge while a busy machine pauses it, so each client has several tries. */
     private static final int TRIES = 3;
 
@@ -59,6 +66,35 @@ class WrongClientsIT {
         }
 
         assertThat(left).as("rules whose wrong clients pass").isEmpty();
+    }
+
+    @Test
+    void wrongClient_ofAnImpairedMember_isOnlyWarned(Vertx vertx) throws Exception {
+        Set<String> left = new HashSet<>(WARNED.keySet());
+        for (int i = 0; i < TRIES && !left.isEmpty(); i++) {
+            for (Conformance.Result result : resultsOfWrongClients(vertx, left)) {
+                assertThat(result.isKept()).isTrue();
+                result.warnings().forEach(warning -> left.remove(warning.scenario()));
+            }
+        }
+
+        assertThat(left).as("scenarios whose wrong clients get no warning").isEmpty();
+    }
+
+    private static List<Conformance.Result> resultsOfWrongClients(Vertx vertx, Set<String> scenarios) throws Exception {
+        List<String> command = new ArrayList<>(List.of("--experimental-websocket", "wrong.mjs"));
+        List<Future<Conformance.Result>> results = new ArrayList<>();
+        for (String scenario : scenarios) {
+            Conformance kit = TestCluster.await(Conformance.open(vertx, List.of(scenario), 0, progress -> {}));
+            command.add(WARNED.get(scenario) + "=http://127.0.0.1:" + kit.port());
+            results.add(kit.result());
+        }
+        Process clients = JavaScript.start(command.toArray(String[]::new));
+        try {
+            return TestCluster.await(Future.all(results)).list();
+        } finally {
+            clients.destroyForcibly();
+        }
     }
 
     /** Runs the wrong clients for these rules side by side, each with a kit of its own. */

@@ -2,6 +2,7 @@ package dev.carabiner.internal.tools.conform.judge;
 
 import dev.carabiner.internal.tools.conform.judge.Entry.Report;
 import dev.carabiner.internal.tools.conform.judge.Entry.Reported;
+import dev.carabiner.internal.tools.conform.judge.Entry.Welcomed;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -23,6 +24,25 @@ public final class Judge {
         if (!transcript.ends().isEmpty() && !findings.haveBreach()) {
             judgeEnd(transcript, findings);
         }
+        return findings.all();
+    }
+
+    /**
+     * Judges only how the client deals with the impaired member. A client without a {@code welcome}
+     * knows neither that it may probe nor where else to go, so it has no occasion.
+     */
+    public static List<Finding> judge(Transcript transcript, Impairment impairment) {
+        Findings findings = new Findings();
+        transcript
+                .first(Entry.Asked.class, one -> one.op().equals("lock.acquire"))
+                .flatMap(acquire -> transcript.first(Welcomed.class, one -> one.socket() == acquire.socket()))
+                .filter(Welcomed::namesOtherMembers)
+                .ifPresent(welcome -> {
+                    new FailoverRules(transcript, findings, welcome.socket()).judge(impairment);
+                    if (!findings.haveBreach()) {
+                        judgeEnd(transcript, findings);
+                    }
+                });
         return findings.all();
     }
 
