@@ -1,12 +1,16 @@
 package dev.carabiner.sim.locks;
 
+import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockReply;
 import dev.carabiner.internal.values.LeaseKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** An owner confirms a renewal only if the lease stands, with that token, in what it has committed. */
+/**
+ * An owner confirms a renewal only if the lease stands, with that token, in what it has committed,
+ * and only for the grant that the renewal names.
+ */
 public final class CommittedRenewalCheck implements LockCheck {
     @Override
     public Optional<String> violation(LockHistory history) {
@@ -14,6 +18,10 @@ public final class CommittedRenewalCheck implements LockCheck {
             Asked asked = history.asked().get(said.to());
             if (asked == null || !(said.reply() instanceof LockReply.Renewed renewed)) {
                 continue;
+            }
+            if (asked.command instanceof LockCommand.Renew renewal
+                    && !renewal.token().orElse(renewed.token()).equals(renewed.token())) {
+                return Optional.of(renewal + " got " + renewed + ", which is another grant");
             }
             LeaseKey key = asked.key().orElseThrow();
             if (verifiedBefore(said, history.stands(key, 0, said.atNanos())).stream()

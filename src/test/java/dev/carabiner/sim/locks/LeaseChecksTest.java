@@ -157,6 +157,7 @@ class LeaseChecksTest {
 
         assertThat(new SingleGrantCheck().violation(history)).isEmpty();
         assertThat(new TruthCheck().violation(history)).isEmpty();
+        assertThat(new CommittedRenewalCheck().violation(history)).isEmpty();
     }
 
     @Test
@@ -168,6 +169,10 @@ class LeaseChecksTest {
 
         assertThat(new SingleGrantCheck().violation(history)).get().asString().contains("at the same time");
         assertThat(new TruthCheck().violation(history)).get().asString().contains("never was so");
+        assertThat(new CommittedRenewalCheck().violation(history))
+                .get()
+                .asString()
+                .contains("another grant");
     }
 
     @Test
@@ -230,6 +235,9 @@ class LeaseChecksTest {
     private void renewNaming(Optional<FencingToken> named, HeldLease renewed) {
         Call call = history.call("client", Call.Kind.RENEW, renewed.key(), COORDINATOR);
         call.token = named.map(FencingToken::value).orElse(0L);
+        AttemptId renewal = script.send(
+                by -> new LockCommand.Renew(by, renewed.key(), named, OptionalLong.empty(), Principal.ANYBODY));
+        script.reply(renewal, new LockReply.Renewed(renewed.token(), renewed.ttlMillis()));
         script.pass(ofSeconds(1));
         answer(call, Outcome.renewed(renewed.token().value(), renewed.ttlMillis()));
         believe(renewed);

@@ -33,8 +33,8 @@ public final class SingleGrantCheck implements LockCheck {
         }
         return heldWithTwoTokens(
                 history.breaks().cutFrom(history.holds()),
-                (first, second) -> isReplacedAfterALoss(history, first, second)
-                        && isMetByARenewalWithoutToken(history, second));
+                (first, second) ->
+                        isReplacedAfterALoss(history, first, second) && isMetByARenewalWithoutToken(history, second));
     }
 
     private static boolean isReplacedAfterALoss(LockHistory history, Hold first, Hold second) {

@@ -19,7 +19,8 @@ import java.util.Optional;
 
 /**
  * A scripted caller that renews two leases of one shard in bulk, and releases one of them in the
- * same instant. Production holders rarely bring both into one batch.
+ * same instant. Production holders rarely bring both into one batch. It also names the other lease
+ * with a token that is not its own, because a lease id is rarely granted twice in a run.
  */
 final class SimulationBulkRenewal {
     private static final String NAME = "bulk";
@@ -45,8 +46,13 @@ final class SimulationBulkRenewal {
         Future<Grant> released = acquire("released");
         Future.all(kept, released).onSuccess(both -> {
             // The checks read the replies from the messages between the members.
-            RenewAllArgs args = new RenewAllArgs(
-                    List.of(renewal(kept.result()), renewal(released.result())), RenewalTimeout.DEFAULT);
+            LeaseArgs renewal = renewal(kept.result());
+            LeaseArgs stale = new LeaseArgs(
+                    renewal.lock(),
+                    renewal.leaseId(),
+                    Optional.of(released.result().token()));
+            RenewAllArgs args =
+                    new RenewAllArgs(List.of(renewal, renewal(released.result()), stale), RenewalTimeout.DEFAULT);
             var unusedRenewal = socket.renewAll(args, Principal.ANYBODY, lock -> Optional.empty());
             var unusedRelease = node.release(
                     socket, call(Call.Kind.RELEASE, released.result().request().key()));
