@@ -379,8 +379,8 @@ paths:
                   description: The new time to live in milliseconds, counted from now. The default is the previous one.
                 timeout: {$ref: '#/components/schemas/RenewalTimeout'}
             examples:
-              renew: {value: {leaseId: billing-7/0193}}
-              longer: {value: {leaseId: billing-7/0193, ttl: 120000}}
+              renew: {value: {leaseId: billing-7/0193, token: 1843772417835009}}
+              longer: {value: {leaseId: billing-7/0193, token: 1843772417835009, ttl: 120000}}
       responses:
         '200':
           description: Renewed.
@@ -502,8 +502,8 @@ paths:
                   description: |
                     How many milliseconds longer the lock stays taken, at most `locks.ttl.max`.
             examples:
-              lease: {value: {leaseId: billing-7/0193}}
-              keep: {value: {leaseId: billing-7/0193, after: 30000}}
+              lease: {value: {leaseId: billing-7/0193, token: 1843772417835009}}
+              keep: {value: {leaseId: billing-7/0193, token: 1843772417835009, after: 30000}}
       responses:
         '200':
           description: Released.
@@ -1490,7 +1490,8 @@ components:
       format: int64
       description: |
         The token of the grant that the request applies to. Other grants of the same `leaseId` are not affected. Without
-        a token, the request applies to the newest grant of that `leaseId`.
+        a token, the request applies to the newest grant of that `leaseId`. Send it with each renewal and release: a lost
+        lease can be granted again under its `leaseId`, and only a request with the first token then gets `lost`.
       minimum: 1
       maximum: 9007199254740991
     Tokens:
