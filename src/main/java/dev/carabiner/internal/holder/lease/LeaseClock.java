@@ -31,7 +31,7 @@ public final class LeaseClock {
     }
 
     /** The time until which the holder may rely on a lease that counts from {@code fromNanos}. */
-    static long untilNanos(long fromNanos, long ttlMillis) {
+    public static long untilNanos(long fromNanos, long ttlMillis) {
         return fromNanos + lessDrift(ttlMillis) - MARGIN_NANOS;
     }
 

@@ -66,6 +66,9 @@ public final class RenewalSchedule {
 
     /** Receives the outcomes of the renewals of one lease. */
     public interface Listener {
+        /** A renewal is due, whether or not it can be sent now. */
+        default void due() {}
+
         /** Calls {@link Entry#renewed} if this response extends the lease. */
         void renewed(long sentNanos, long ttlMillis);
 
@@ -218,7 +221,9 @@ public final class RenewalSchedule {
             if (first.atNanos - now > first.part(EARLY_DIVISOR, 0, 1_000).toNanos()) {
                 wakeAt(first.atNanos);
                 break;
-            } else if (first.goesAlone()) {
+            }
+            first.listener.due();
+            if (first.goesAlone()) {
                 new Request(List.of(first)).send();
             } else {
                 first.enter(due, first.endNanos);
