@@ -2,6 +2,7 @@ package dev.carabiner.internal.remote;
 
 import dev.carabiner.client.CarabinerClient;
 import dev.carabiner.client.ClientHealth;
+import dev.carabiner.client.ClientState;
 import dev.carabiner.internal.holder.DefaultHolder;
 import dev.carabiner.internal.holder.lease.ClientOwner;
 import dev.carabiner.internal.holder.lease.HolderContext;
@@ -17,19 +18,30 @@ import dev.carabiner.internal.vertx.ContextTimers;
 import dev.carabiner.internal.vertx.Contexts;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.shareddata.Lock;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 
 /** The locks and counters of one Vert.x, which another cluster serves. May be used from any thread. */
 public final class RemoteCluster {
+    /**
+     * How long callers of {@code getLock} are kept back for the first connection. This is within the
+     * 10 s that they wait for a start, so that they reach the client, which knows why it has no member.
+     */
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(9);
+
     private final Context context;
     private final RemoteSettings settings;
     private final CarabinerClient client;
     private final ClusterChoice choice;
     private final SharedDataLocks locks;
+
+    /** Completes with true at the first connection, or with false after {@link #CONNECT_TIMEOUT}. */
+    private final Promise<Boolean> connected = Promise.promise();
 
     private volatile Optional<String> stopReason = Optional.empty();
 
@@ -59,7 +71,8 @@ public final class RemoteCluster {
         Owner owner = new Owner(new ClusterChoice(board, new ContextTimers(context)));
         context.put(ClientOwner.class, owner);
         return CallerPromise.call(vertx, context, () -> CarabinerClient.connect(vertx, settings.client())
-                .map(client -> new RemoteCluster(context, settings, client, owner)));
+                .map(client -> new RemoteCluster(context, settings, client, owner))
+                .onSuccess(RemoteCluster::watchFirstConnection));
     }
 
     private RemoteCluster(Context context, RemoteSettings settings, CarabinerClient client, Owner owner) {
@@ -70,13 +83,36 @@ public final class RemoteCluster {
         this.locks = owner.locks.orElseThrow();
     }
 
+    private void watchFirstConnection() {
+        Runnable check = () -> {
+            if (client.state() == ClientState.CONNECTED) {
+                connected.tryComplete(true);
+            }
+        };
+        client.onState(change -> check.run());
+        check.run();
+        new ContextTimers(context).after(CONNECT_TIMEOUT, () -> connected.tryComplete(false));
+    }
+
     /** Creates what serves {@code getLock}. When that leaves, it releases the locks and closes the client. */
     public LockProvider newLockProvider() {
         return new QueueingLockProvider(
                 context.owner(),
-                () -> Future.<MemberLocks>succeededFuture(this::acquire),
+                () -> connected.future().map(new ClientLocks()),
                 () -> "remote.members: " + settings.client().addresses(),
                 () -> CallerPromise.call(context.owner(), context, this::close));
+    }
+
+    private final class ClientLocks implements MemberLocks {
+        @Override
+        public Future<Lock> acquire(LockName lock, long waitMillis, Future<Void> gone) {
+            return RemoteCluster.this.acquire(lock, waitMillis, gone);
+        }
+
+        @Override
+        public boolean hasConnected() {
+            return connected.future().result();
+        }
     }
 
     /** As {@link dev.carabiner.internal.ports.CounterTable#count}. */

@@ -19,12 +19,16 @@ import dev.carabiner.internal.access.NewToken;
 import dev.carabiner.internal.cli.ChildProcess;
 import dev.carabiner.internal.hazelcast.ClusterMember;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxException;
 import io.vertx.core.VertxOptions;
+import io.vertx.core.net.NetClient;
+import io.vertx.core.net.NetServer;
 import io.vertx.core.shareddata.Counter;
 import io.vertx.core.shareddata.Lock;
 import io.vertx.core.shareddata.SharedData;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -32,12 +36,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests applications with {@code remote.members}. */
 final class RemoteModeIT {
@@ -112,7 +119,7 @@ final class RemoteModeIT {
                     .cause()
                     .isInstanceOf(VertxException.class)
                     .hasMessageContainingAll(
-                            "Timed out waiting", durable.member(0).http());
+                            "Timed out waiting", "refused", durable.member(0).http());
             assertThatThrownBy(() -> await(counted)).hasMessageContaining("no member responded");
             awaitHealth(manager, Status.DOWN, "refused");
 
@@ -131,6 +138,43 @@ final class RemoteModeIT {
             assertThat(await(count(vertx))).isEqualTo(1);
             awaitHealth(manager, Status.UP, "");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2000, 1000, 1", "5000, 4000, 3"})
+    void firstCalls_whileConnectingOutlastsTheirTimeout_areServed(long connectMillis, long timeoutMillis, int callers) {
+        Vertx ofNode = node.member(0).vertx();
+        await(ofNode.sharedData().getLockWithTimeout(prefix + "past the grace", 30_000))
+                .release();
+        Promise<Void> open = Promise.promise();
+        NetServer relay = relayToNode(open.future());
+        Vertx vertx = applications.start(applications.manager(
+                0, Map.of("remote.members", "http://127.0.0.1:" + relay.actualPort(), "remote.prefix", prefix)));
+
+        List<Future<Lock>> locks = Stream.generate(
+                        () -> lock(vertx, timeoutMillis).onSuccess(Lock::release))
+                .limit(callers)
+                .toList();
+        Future<Long> counted = count(vertx);
+        ofNode.setTimer(connectMillis, due -> open.complete());
+
+        assertThat(locks).allSatisfy(lock -> assertThat(await(lock)).isNotNull());
+        assertThat(await(counted)).isEqualTo(1);
+    }
+
+    /** Starts a relay that passes nothing on before {@code open}. It ends with the node. */
+    private static NetServer relayToNode(Future<Void> open) {
+        Vertx vertx = node.member(0).vertx();
+        int port = URI.create(node.member(0).http()).getPort();
+        NetClient client = vertx.createNetClient();
+        return await(vertx.createNetServer()
+                .connectHandler(near -> {
+                    near.pause();
+                    open.compose(now -> client.connect(port, "127.0.0.1"))
+                            .compose(far -> Future.join(near.pipeTo(far), far.pipeTo(near)))
+                            .onFailure(broken -> near.close());
+                })
+                .listen(0, "127.0.0.1"));
     }
 
     @Test

@@ -15,4 +15,9 @@ public interface MemberLocks {
      *     with an {@link IllegalStateException} if this member has left
      */
     Future<Lock> acquire(LockName lock, long waitMillis, Future<Void> gone);
+
+    /** Whether the start has reached a member. If it has given up, the calls themselves report why. */
+    default boolean hasConnected() {
+        return true;
+    }
 }

@@ -47,7 +47,8 @@ public final class QueueingLockProvider implements LockProvider {
     /**
      * How long a caller waits for the service to start, even if its own timeout is shorter. The
      * time counts from the beginning of the start. So the callers' own timeouts apply again if the
-     * service never becomes ready, for example without a quorum.
+     * service never becomes ready, for example without a quorum. If it does become ready, this time
+     * does not count toward their timeouts.
      */
     static final Duration START_TIMEOUT = Duration.ofSeconds(10);
     /** The delay before a retry, if the service is unavailable. */
@@ -103,9 +104,9 @@ public final class QueueingLockProvider implements LockProvider {
     private static final class Caller {
         private final LockName lock;
         private final long timeoutMillis;
-        private final long sinceNanos = System.nanoTime();
         private final Promise<Lock> promise;
         private final Promise<Void> gone = Promise.promise();
+        private long sinceNanos = System.nanoTime();
         private Runnable removeHook = () -> {};
         private Optional<Timers.Timer> timer = Optional.empty();
 
@@ -209,6 +210,10 @@ public final class QueueingLockProvider implements LockProvider {
 
     private void onStarted(MemberLocks joined) {
         locks = Optional.of(joined);
+        if (joined.hasConnected()) {
+            long excusedNanos = begunNanos + Math.min(System.nanoTime() - begunNanos, START_TIMEOUT.toNanos());
+            queue.forEach(caller -> caller.sinceNanos += Math.max(0, excusedNanos - caller.sinceNanos));
+        }
         takeAll().forEach(caller -> forward(joined, caller));
         direct = leaving ? Optional.empty() : locks;
     }

@@ -88,6 +88,21 @@ final class QueueingLockProviderTest {
     }
 
     @Test
+    void acquire_duringTheStart_keepsItsWholeTimeout() throws Exception {
+        Promise<Long> forwardedMillis = Promise.promise();
+        var unused = locks.acquire("a", LONG);
+        vertx.timer(200).await(10, TimeUnit.SECONDS);
+
+        long startedNanos = System.nanoTime();
+        start.complete((lock, waitMillis, gone) -> {
+            forwardedMillis.complete(waitMillis + (System.nanoTime() - startedNanos) / 1_000_000);
+            return Promise.<Lock>promise().future();
+        });
+
+        assertThat(forwardedMillis.future().await(10, TimeUnit.SECONDS)).isGreaterThanOrEqualTo(LONG.toMillis());
+    }
+
+    @Test
     @Tag("slow")
     void acquire_unavailableAfterTheStart_isRetriedUntilItsTimeout() throws Exception {
         AtomicBoolean available = new AtomicBoolean();
