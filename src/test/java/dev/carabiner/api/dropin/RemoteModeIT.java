@@ -11,6 +11,7 @@ import dev.carabiner.ReleasedJar;
 import dev.carabiner.TestAuthority;
 import dev.carabiner.TestJvm;
 import dev.carabiner.ThreeMembers;
+import dev.carabiner.Warnings;
 import dev.carabiner.client.ClientHealth;
 import dev.carabiner.client.ClientHealth.Status;
 import dev.carabiner.cluster.CarabinerClusterManager;
@@ -31,6 +32,7 @@ import io.vertx.core.shareddata.SharedData;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -175,6 +177,29 @@ final class RemoteModeIT {
                             .onFailure(broken -> near.close());
                 })
                 .listen(0, "127.0.0.1"));
+    }
+
+    @Test
+    void lock_whoseTokenIsRevoked_logsAWarningAndThenItsLoss(@TempDir Path folder) throws Exception {
+        NewToken token = NewToken.of("shop", List.of("lock:write:" + prefix), Optional.empty());
+        Path tokens = Files.writeString(folder.resolve("tokens.yaml"), "tokens:\n" + token.yaml());
+        try (ThreeMembers guarded =
+                        ThreeMembers.start(1, 0, Map.of("auth.mode", "tokens", "auth.tokens", tokens.toString()));
+                Warnings warnings = Warnings.open()) {
+            Map<String, String> settings = new HashMap<>(remote(guarded));
+            settings.put("remote.credential", token.token());
+            Vertx vertx = applications.start(applications.manager(0, settings));
+            assertThat(await(lock(vertx, 30_000))).isNotNull();
+
+            Files.writeString(tokens, "tokens:\n");
+
+            String loss = "lock " + prefix + "shared was lost while held";
+            awaitUntil("the loss is logged", Duration.ofSeconds(90), () -> !warnings.with(loss)
+                    .isEmpty());
+            assertThat(warnings.with("lock " + prefix + "shared could not be renewed"))
+                    .hasSize(1);
+            assertThat(warnings.with(loss)).singleElement().asString().containsAnyOf("401", "credential");
+        }
     }
 
     @Test

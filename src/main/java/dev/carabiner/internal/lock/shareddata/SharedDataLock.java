@@ -4,9 +4,12 @@ import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.holder.lease.HolderContext;
 import dev.carabiner.internal.holder.lease.HolderLease;
+import dev.carabiner.internal.holder.lease.LeaseClock;
 import dev.carabiner.internal.holder.lease.LockLink;
+import dev.carabiner.internal.holder.lease.Outage;
 import dev.carabiner.internal.holder.lease.RenewalSchedule;
 import dev.carabiner.internal.holder.lease.RetriedRelease;
+import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.values.FencingToken;
 import dev.carabiner.internal.values.GrantId;
 import dev.carabiner.internal.values.LeaseKey;
@@ -17,6 +20,7 @@ import io.vertx.core.shareddata.Lock;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 
@@ -32,6 +36,9 @@ import java.util.function.Consumer;
 final class SharedDataLock implements Lock, RenewalSchedule.Listener {
     static final Duration TTL = Duration.ofSeconds(10);
 
+    /** A cluster that works has ended a lease by then, even if its owner has changed meanwhile. */
+    private static final Duration LOSS_TIMEOUT = TTL.multipliedBy(2);
+
     /** All log messages about such locks share one logger. */
     private static final Logger LOG = System.getLogger(SharedDataLocks.class.getName());
 
@@ -45,13 +52,22 @@ final class SharedDataLock implements Lock, RenewalSchedule.Listener {
 
     // Owned by the holder's context.
     private State state = State.HELD;
-    private long renewedUntilNanos;
-    private boolean overdue;
+    private long renewedNanos;
+    private Doubt doubt = Doubt.NONE;
+    private Optional<Timers.Timer> doubtTimer = Optional.empty();
+    private Optional<String> renewalFailure = Optional.empty();
 
     private enum State {
         HELD,
         LOST,
         RELEASED
+    }
+
+    /** What the log has said since the last renewal. */
+    private enum Doubt {
+        NONE,
+        WARNED,
+        LOSS_LOGGED
     }
 
     /** @param ended called once, when the lock is lost, or its release is over */
@@ -68,7 +84,8 @@ final class SharedDataLock implements Lock, RenewalSchedule.Listener {
         this.key = grant.key();
         this.token = grant.token();
         this.renewals = schedule.entry(grant, this);
-        renewed(granted.grantedNanos(), TTL.toMillis());
+        this.renewedNanos = granted.grantedNanos();
+        renewals.renewed(renewedNanos, TTL.toMillis());
     }
 
     /** See {@link RenewalSchedule.Entry#reconnected}. */
@@ -115,9 +132,13 @@ final class SharedDataLock implements Lock, RenewalSchedule.Listener {
         assert context.isCurrent() : "not on the holder's context";
         state = last;
         renewals.stop();
+        doubtTimer.ifPresent(Timers.Timer::cancel);
     }
 
     private void released(AsyncResult<Boolean> outcome) {
+        if (doubt == Doubt.WARNED && !(outcome.succeeded() && outcome.result())) {
+            logLikelyLoss();
+        }
         if (outcome.failed()) {
             LOG.log(
                     Level.WARNING,
@@ -131,37 +152,66 @@ final class SharedDataLock implements Lock, RenewalSchedule.Listener {
         freed.complete();
     }
 
+    /** Sets the timer only now, because most locks are released before their first renewal. */
+    @Override
+    public void due() {
+        if (doubtTimer.isEmpty()) {
+            doubtAt(LeaseClock.untilNanos(renewedNanos, TTL.toMillis()), this::warn);
+        }
+    }
+
+    private void doubtAt(long nanos, Runnable step) {
+        doubtTimer = Optional.of(context.within(Duration.ofNanos(Math.max(0, nanos - context.nanoTime())), step));
+    }
+
     @Override
     public void renewed(long sentNanos, long ttlMillis) {
-        if (state == State.HELD) {
-            renewals.renewed(sentNanos, ttlMillis);
-            renewedUntilNanos = sentNanos + TTL.toNanos();
-            overdue = false;
+        // Responses can overtake each other.
+        if (state != State.HELD || sentNanos - renewedNanos <= 0) {
+            return;
         }
+        if (doubt != Doubt.NONE) {
+            LOG.log(Level.INFO, "lock {0} was renewed after all, and has been held all along", key.lock());
+        }
+        renewedNanos = sentNanos;
+        doubt = Doubt.NONE;
+        doubtTimer.ifPresent(Timers.Timer::cancel);
+        doubtTimer = Optional.empty();
+        renewalFailure = Optional.empty();
+        renewals.renewed(sentNanos, ttlMillis);
     }
 
     @Override
     public void notRenewed(Throwable failure) {
         if (failure instanceof OperationFailure refused && refused.code() == ErrorCode.LOST) {
             lost(String.valueOf(refused.getMessage()));
-        } else if (state == State.HELD) {
-            warnIfOverdue();
+        } else {
+            renewalFailure = Optional.ofNullable(failure.getMessage());
         }
     }
 
+    /** Warns just before the lease can expire, and so before another caller can have the lock. */
+    private void warn() {
+        doubt = Doubt.WARNED;
+        doubtAt(renewedNanos + LOSS_TIMEOUT.toNanos(), this::logLikelyLoss);
+        LOG.log(
+                Level.WARNING,
+                "lock {0} could not be renewed for {1} s: it may no longer be held; {2}",
+                key.lock(),
+                TTL.toSeconds(),
+                whyNotRenewed());
+    }
+
     /**
-     * Warns when the lease may have expired. Only an owner knows whether it is lost. Until an owner
-     * reports a loss, renewals continue, and may still succeed.
+     * Logs a loss that no owner can report. The renewals go on: a cluster that is down ends no
+     * lease, and the work under this lock may still run.
      */
-    private void warnIfOverdue() {
-        if (!overdue && context.nanoTime() - renewedUntilNanos >= 0) {
-            overdue = true;
-            LOG.log(
-                    Level.WARNING,
-                    "lock {0} could not be renewed for {1} s: it may no longer be held",
-                    key.lock(),
-                    TTL.toSeconds());
-        }
+    private void logLikelyLoss() {
+        logLoss("it has expired, unless the cluster is down; " + whyNotRenewed());
+    }
+
+    private String whyNotRenewed() {
+        return link.outage().map(Outage::message).or(() -> renewalFailure).orElse("no renewal got a response");
     }
 
     /**
@@ -172,6 +222,13 @@ final class SharedDataLock implements Lock, RenewalSchedule.Listener {
         if (state == State.HELD) {
             end(State.LOST);
             ended.accept(this);
+            logLoss(how);
+        }
+    }
+
+    private void logLoss(String how) {
+        if (doubt != Doubt.LOSS_LOGGED) {
+            doubt = Doubt.LOSS_LOGGED;
             LOG.log(Level.ERROR, "lock {0} was lost while held: {1}", key.lock(), how);
         }
     }

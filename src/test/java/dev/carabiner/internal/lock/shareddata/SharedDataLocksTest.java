@@ -2,6 +2,7 @@ package dev.carabiner.internal.lock.shareddata;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.LogLines;
 import dev.carabiner.internal.holder.TestHolder;
 import dev.carabiner.internal.lock.messages.MemberMessage;
 import dev.carabiner.internal.lock.rules.LockCommand;
@@ -17,14 +18,20 @@ import io.vertx.core.shareddata.Lock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** Tests the locks of {@code getLock} at {@code m2}, while {@code m1} owns the shard. */
 final class SharedDataLocksTest {
+    private static final String LOSS = "lock L was lost while held";
+
     private final LockTestCluster cluster = LockTestCluster.served("m2", "m3");
     private final SharedDataLocks locks =
             new SharedDataLocks(new TestHolder(cluster.time, cluster.time::nanoTime), link(), "m2");
     private final Promise<Void> gone = Promise.promise();
+
+    @AutoClose
+    private final LogLines log = LogLines.of(SharedDataLocks.class.getName());
 
     private CoordinatorLink link() {
         CoordinatorLink link =
@@ -64,9 +71,10 @@ final class SharedDataLocksTest {
 
         lock.release();
         lock.release();
-        cluster.time.passMillis(10);
+        cluster.time.passMillis(30_000);
 
         assertThat(cluster.holders()).isEmpty();
+        assertThat(log.with("")).isEmpty();
         lock().release();
     }
 
@@ -107,9 +115,54 @@ final class SharedDataLocksTest {
         cluster.time.passMillis(30_000);
 
         assertThat(cluster.holders()).hasSize(1);
+        assertThat(log.with("lock L was renewed after all")).hasSize(1);
         lock.release();
         cluster.time.passMillis(10);
         assertThat(cluster.holders()).isEmpty();
+    }
+
+    @Test
+    void lock_whoseRenewalsGetNoResponse_warnsBeforeItExpires_andThenLogsTheLossOnce() {
+        assertThat(lock()).isNotNull();
+        cluster.lose((to, message) -> true);
+        cluster.time.passMillis(9_500);
+        assertThat(log.with("")).isEmpty();
+
+        cluster.time.passMillis(400);
+        assertThat(cluster.holders()).hasSize(1);
+        assertThat(log.with("")).singleElement().asString().startsWith("lock L could not be renewed for 10 s");
+
+        cluster.time.passMillis(10_000);
+        assertThat(cluster.holders()).isEmpty();
+        assertThat(log.with(LOSS)).singleElement().asString().contains("did not respond");
+
+        cluster.loseNothing();
+        cluster.time.passMillis(30_000);
+        assertThat(log.with("")).hasSize(2);
+    }
+
+    @Test
+    void lock_releasedAfterTheWarningWithoutAResponse_logsTheLoss() {
+        Lock lock = lock();
+        cluster.lose((to, message) -> true);
+        cluster.time.passMillis(11_000);
+
+        lock.release();
+        cluster.time.passMillis(30_000);
+
+        assertThat(log.with(LOSS)).hasSize(1);
+    }
+
+    @Test
+    void lock_renewedSoonAfterTheWarning_logsNoLoss() {
+        assertThat(lock()).isNotNull();
+        cluster.kill("m1");
+        cluster.time.passMillis(11_000);
+        cluster.ring(2, List.of("m3"), List.of("m2"));
+        cluster.time.passMillis(30_000);
+
+        assertThat(log.with("lock L could not be renewed")).hasSize(1);
+        assertThat(log.with(LOSS)).isEmpty();
     }
 
     @Test
