@@ -62,6 +62,7 @@ import java.util.stream.Stream;
 final class ArchitectureTest {
     private static final String ROOT = "dev.carabiner";
     private static final String INTERNAL = ROOT + ".internal..";
+    private static final Path SOURCES = Path.of(System.getProperty("basedir", "."), "src", "main", "java");
 
     /** The packages that applications may use. All others are internal. */
     private static final String[] PUBLIC = {
@@ -109,13 +110,30 @@ final class ArchitectureTest {
         };
     }
 
+    /** The compiler inlines constants, so that only the source shows where they come from. */
+    @ArchTest
+    static void sources_importOnlyWhatTheirPackageMayUse(JavaClasses unused) throws IOException {
+        Pattern imports = Pattern.compile("(?m)^import (?:static )?(dev\\.carabiner[a-z.]*)\\.[A-Z]");
+        for (Map.Entry<String, Set<String>> home : permissions().entrySet()) {
+            try (Stream<Path> files = Files.list(SOURCES.resolve(home.getKey().replace('.', '/')))) {
+                for (Path file : files.filter(Files::isRegularFile).toList()) {
+                    assertThat(imports.matcher(Files.readString(file))
+                                    .results()
+                                    .map(found -> found.group(1))
+                                    .filter(used -> !used.equals(home.getKey())))
+                            .as("imports of %s", file)
+                            .isSubsetOf(home.getValue());
+                }
+            }
+        }
+    }
+
     /** The packages that each package may use, according to its package-info. */
     private static Map<String, Set<String>> permissions() {
-        Path sources = Path.of(System.getProperty("basedir", "."), "src", "main", "java");
         Map<String, String> documents = new HashMap<>();
-        try (Stream<Path> files = Files.walk(sources)) {
+        try (Stream<Path> files = Files.walk(SOURCES)) {
             for (Path file : (Iterable<Path>) files.filter(path -> path.endsWith("package-info.java"))::iterator) {
-                String name = sources.relativize(file.getParent())
+                String name = SOURCES.relativize(file.getParent())
                         .toString()
                         .replace('/', '.')
                         .replace('\\', '.');

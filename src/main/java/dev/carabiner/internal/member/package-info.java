@@ -4,7 +4,7 @@
  * <p>May use {@code lock.diagnosis}, {@code entities}, {@code dev.carabiner}, {@code config},
  * {@code ring}, {@code lock.rules}, {@code protocol}, {@code access}, {@code holder},
  * {@code holder.scope}, {@code holder.lease}, {@code vertx}, {@code ports}, {@code membership},
- * {@code hazelcast}, {@code consensus.host}, {@code mesh}, {@code base.trace}, {@code lock},
+ * {@code hazelcast}, {@code consensus.host}, {@code mesh}, {@code base.binary}, {@code base.trace}, {@code lock},
  * {@code lock.coordinator}, {@code lock.service}, {@code operations}, {@code lock.shareddata},
  * {@code keyed} and Vert.x.
  *

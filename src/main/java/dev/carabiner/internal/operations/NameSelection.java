@@ -1,6 +1,5 @@
 package dev.carabiner.internal.operations;
 
-import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockReply;
 import dev.carabiner.internal.protocol.ListArgs;
 import dev.carabiner.internal.values.LockName;
@@ -29,7 +28,7 @@ record NameSelection(List<LockName> names, Optional<LockName> next) {
 
     /** Returns how many names to request from each shard. */
     static int countPerShard(ListArgs args, int shards) {
-        return args.contains().isEmpty() ? args.count() : Math.min(SEARCH_LIMIT / shards, LockCommand.Names.MAX_COUNT);
+        return args.contains().isEmpty() ? args.count() : Math.min(SEARCH_LIMIT / shards, LockName.LIST_LIMIT);
     }
 
     static NameSelection of(ListArgs args, List<LockReply.Names> replies) {

@@ -1,7 +1,6 @@
 package dev.carabiner.internal.protocol;
 
 import dev.carabiner.OperationFailure;
-import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.values.LockName;
 import io.vertx.core.json.JsonObject;
 import java.util.Optional;
@@ -15,7 +14,7 @@ import java.util.Optional;
  * @param count the most documents to return, 1 to {@value #MAX_COUNT}
  */
 public record ListArgs(String prefix, String contains, Optional<String> after, int count) {
-    public static final int MAX_COUNT = LockCommand.Names.MAX_COUNT;
+    public static final int MAX_COUNT = LockName.LIST_LIMIT;
 
     private static final int DEFAULT_COUNT = 100;
 

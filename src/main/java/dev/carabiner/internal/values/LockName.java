@@ -14,6 +14,9 @@ public record LockName(String value) implements Comparable<LockName> {
     /** The longest name, in bytes of UTF-8. */
     public static final int MAX_BYTES = 512;
 
+    /** The most names that one request may list. */
+    public static final int LIST_LIMIT = 1000;
+
     public LockName {
         boolean ascii = Ascii.isPrintable(value);
         int bytes = ascii ? value.length() : utf8Length(value);

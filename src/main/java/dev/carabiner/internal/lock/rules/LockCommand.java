@@ -297,15 +297,12 @@ public sealed interface LockCommand {
      *
      * @param prefix what the names start with; empty for all names
      * @param after a name that all returned names are greater than; empty to start with the first
-     * @param count how many names to return at most, 1 to {@value #MAX_COUNT}
+     * @param count how many names to return at most, 1 to {@value LockName#LIST_LIMIT}
      */
     record Names(AttemptId origin, String prefix, String after, int count) implements LockCommand {
-        /** The greatest count. */
-        public static final int MAX_COUNT = 1000;
-
         public Names {
-            if (count < 1 || count > MAX_COUNT) {
-                throw new IllegalArgumentException("count: " + count + " (expected: 1 to " + MAX_COUNT + ")");
+            if (count < 1 || count > LockName.LIST_LIMIT) {
+                throw new IllegalArgumentException("count: " + count + " (expected: 1 to " + LockName.LIST_LIMIT + ")");
             }
         }
 

@@ -163,7 +163,7 @@ public final class LockValues {
             case 6 -> new LockCommand.Check(from, lock(), token());
             case 7 -> new LockCommand.Reclaim(from, part(), list(3, this::waiting));
             case 8 -> new LockCommand.Withdraw(from, number(), key());
-            case 9 -> new LockCommand.Names(from, text(), text(), 1 + random.nextInt(LockCommand.Names.MAX_COUNT));
+            case 9 -> new LockCommand.Names(from, text(), text(), 1 + random.nextInt(LockName.LIST_LIMIT));
             case 10 -> new LockCommand.Close(from, key(), token(), number());
             case 11 ->
                 new LockCommand.ReleaseAfter(from, key(), maybe(this::token), Math.max(1, positive()), principal());
