@@ -25,7 +25,9 @@
  *   <li>TLS and the header {@code Host} use the name in an address, whichever IP address is dialed.
  *   <li>A discovered member is never less safe to talk to than the addresses that the user gave.
  *   <li>The client leaves a working member only with no call in flight, and over a socket that is open already.
- *   <li>A response counts only if it comes over the current socket.
+ *   <li>A response counts only if it comes over the current socket, with two exceptions. A renewal may
+ *       succeed on the abandoned socket, and a member that leaves answers the at-most-once calls that
+ *       it has begun.
  *   <li>{@code waited} in a grant counts from the call, over all sockets. A holder that adds it to
  *       the time of sending never relies on a lease for too long.
  *   <li>The client leaves a member that is silent for too long, or that responds only with
