@@ -5,11 +5,8 @@ import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.holder.lease.ClientOwner;
 import dev.carabiner.internal.ports.Ticker;
 import dev.carabiner.internal.ports.Timers;
-import dev.carabiner.internal.protocol.AcquireArgs;
 import dev.carabiner.internal.protocol.LeavingEvent;
 import dev.carabiner.internal.protocol.LockFailures;
-import dev.carabiner.internal.protocol.Op;
-import dev.carabiner.internal.protocol.RenewalTimeout;
 import dev.carabiner.internal.protocol.WelcomeDocument;
 import dev.carabiner.internal.vertx.HostNames;
 import io.vertx.core.Future;
@@ -38,9 +35,6 @@ final class Connection implements MemberSocket.Listener {
     /** The least time between two rounds of reconnects that calls trigger during an outage. */
     private static final Duration RECONNECT_SOON_INTERVAL = Duration.ofSeconds(2);
 
-    /** The size of a {@code lock.renewAll} request without its leases. */
-    private static final int ENVELOPE_BYTES = 128;
-
     private final Vertx vertx;
     private final Ticker ticker;
     private final Timers timers;
@@ -54,7 +48,7 @@ final class Connection implements MemberSocket.Listener {
     private final CredentialRefusals refusals = new CredentialRefusals();
 
     private Optional<MemberSocket> current = Optional.empty();
-    private FailoverPolicy failover = new FailoverPolicy(this::takesTimeouts);
+    private FailoverPolicy failover = new FailoverPolicy(() -> announced().takesTimeouts());
     private boolean up;
 
     /** Whether the caller of {@code connect} still waits, and so should learn of a mistake at once. */
@@ -63,10 +57,7 @@ final class Connection implements MemberSocket.Listener {
     /** False once a proxy has swallowed the subprotocol, if the client can do without it. */
     private boolean offersSubprotocol = true;
 
-    // What the member of the current socket has announced.
-    private boolean greeted;
-    private int frame;
-    private JsonObject lastWelcome = JsonObject.of();
+    private Announcements announced;
 
     /** The options with the credential of the current socket. */
     private ClientOptions currentOptions;
@@ -136,6 +127,7 @@ final class Connection implements MemberSocket.Listener {
         this.reconnectSoonNanos = ticker.nanoTime();
         this.options = options;
         this.currentOptions = options;
+        this.announced = new Announcements(options.frame());
         this.credentials = credentials;
         this.rotation = rotation;
         this.user = user;
@@ -212,30 +204,9 @@ final class Connection implements MemberSocket.Listener {
         return up;
     }
 
-    boolean isWelcomed() {
-        return !lastWelcome.isEmpty();
-    }
-
-    JsonObject welcome() {
-        return up ? lastWelcome : JsonObject.of();
-    }
-
-    private boolean offers(String feature) {
-        return WelcomeDocument.offers(welcome(), feature);
-    }
-
-    /** The most bytes of an acquire with {@code holding}; 0 if the member lacks that feature. */
-    int holdingBytes() {
-        return offers(AcquireArgs.HOLDING) ? Math.min(frame, options.frame()) : 0;
-    }
-
-    /** Whether the member takes a timeout for renewals. Only such a member lets a probe pass its queues. */
-    boolean takesTimeouts() {
-        return offers(RenewalTimeout.FEATURE);
-    }
-
-    int bulkBytes() {
-        return offers(Op.LOCK_RENEW_ALL.label()) ? Math.max(0, Math.min(frame, options.frame()) - ENVELOPE_BYTES) : 0;
+    /** What the member has announced; nothing unless the connection is up. */
+    Announcements announced() {
+        return up ? announced : new Announcements(options.frame());
     }
 
     /** The member at the other end; empty while no socket is open. */
@@ -277,7 +248,7 @@ final class Connection implements MemberSocket.Listener {
 
     private void use(MemberSocket fresh) {
         up = true;
-        failover = new FailoverPolicy(this::takesTimeouts);
+        failover = new FailoverPolicy(() -> announced().takesTimeouts());
         awaited = false;
         if (credentials.exist()) {
             refusals.forget(); // Without a credential, the handshake proves nothing.
@@ -314,10 +285,7 @@ final class Connection implements MemberSocket.Listener {
             return;
         }
         if (message instanceof ServerMessage.Event event && Discovery.EVENTS.contains(event.name())) {
-            greeted = true;
-            if (event.data().getValue("frame") instanceof Integer bytes) {
-                frame = bytes;
-            }
+            announced.add(event);
             if (Boolean.FALSE.equals(event.data().getValue("authenticated"))) {
                 if (!up) {
                     from.end(CloseReason.NO_CREDENTIAL); // No welcome will come.
@@ -362,7 +330,6 @@ final class Connection implements MemberSocket.Listener {
     }
 
     private void welcomed(MemberSocket from, JsonObject welcome) {
-        lastWelcome = welcome;
         refusals.forget();
         user.welcomed();
         user.owner().filter(owner -> !up).ifPresent(owner -> useIfApproved(from, owner));
@@ -380,7 +347,7 @@ final class Connection implements MemberSocket.Listener {
     }
 
     private void useIfApproved(MemberSocket socket, ClientOwner owner) {
-        owner.approve(String.valueOf(lastWelcome.getValue("cluster"))).onComplete(approval -> {
+        owner.approve(String.valueOf(announced.welcome().getValue("cluster"))).onComplete(approval -> {
             if (isCurrent(socket) && approval.succeeded()) {
                 use(socket);
             } else if (isCurrent(socket)) {
@@ -418,8 +385,7 @@ final class Connection implements MemberSocket.Listener {
         boolean wasUp = up;
         slowDials.cancelTaking();
         endSearch();
-        lastWelcome = JsonObject.of();
-        greeted = false;
+        announced = new Announcements(options.frame());
         up = false;
         offersSubprotocol &= options.discovering()
                 || user.owner().isPresent()
@@ -519,9 +485,9 @@ final class Connection implements MemberSocket.Listener {
     /** Searches for the owner of the locks. Runs {@code onFound} if that is another member. */
     void searchOwner(Runnable onFound) {
         endSearch();
-        if (offers(WelcomeDocument.OWNER) && rotation.hasOthers()) {
+        if (announced().offers(WelcomeDocument.OWNER) && rotation.hasOthers()) {
             search = Optional.of(
-                    new OwnerSearch(vertx.getOrCreateContext(), sockets, currentOptions, lastWelcome, onFound));
+                    new OwnerSearch(vertx.getOrCreateContext(), sockets, currentOptions, announced.welcome(), onFound));
         }
     }
 
@@ -561,9 +527,8 @@ final class Connection implements MemberSocket.Listener {
         slowDials.cutIf(socket -> isSlowToOpen(socket, nowNanos));
         if (current.filter(socket -> up ? socket.isSilentAt(nowNanos) : isSlowToOpen(socket, nowNanos))
                 .isPresent()) {
-            boolean isJoining = !up && greeted && !isWelcomed();
             leave(
-                    isJoining
+                    !up && announced.isJoining()
                             ? "it has not joined its cluster"
                             : "silent for " + options.silence().toMillis() + " ms");
         }

@@ -15,7 +15,6 @@ import dev.carabiner.internal.protocol.LeavingEvent;
 import dev.carabiner.internal.protocol.LockFailures;
 import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.RequestFrame;
-import dev.carabiner.internal.protocol.WelcomeDocument;
 import dev.carabiner.internal.vertx.CallerPromise;
 import dev.carabiner.internal.vertx.Contexts;
 import io.vertx.core.Context;
@@ -169,12 +168,16 @@ final class ReconnectingSocket {
 
     /** Returns how many bytes of leases one {@code lock.renewAll} may have now; 0 if there is none. */
     int bulkBytes() {
-        return connection.map(Connection::bulkBytes).orElse(0);
+        return announced().bulkBytes();
     }
 
     /** The {@code welcome} of the current socket; empty if there is none. */
     JsonObject welcome() {
-        return connection.map(Connection::welcome).orElseGet(JsonObject::new);
+        return announced().welcome();
+    }
+
+    private Announcements announced() {
+        return connection.map(Connection::announced).orElseGet(() -> new Announcements(options.frame()));
     }
 
     /** See {@link dev.carabiner.internal.holder.lease.LockLink#servedNanos}. */
@@ -362,7 +365,7 @@ final class ReconnectingSocket {
             calls.remove(id).ifPresent(this::giveUp);
             return;
         }
-        if (request.renews() && connection.filter(Connection::takesTimeouts).isEmpty()) {
+        if (request.renews() && !announced().takesTimeouts()) {
             request.dropTimeout();
         }
         messageOrRefuse(id, request, now).ifPresent(message -> {
@@ -375,8 +378,7 @@ final class ReconnectingSocket {
     private Optional<String> messageOrRefuse(long id, Request request, long nowNanos) {
         String message;
         try {
-            message = request.message(
-                    id, nowNanos, connection.map(Connection::holdingBytes).orElse(0));
+            message = request.message(id, nowNanos, announced().holdingBytes());
         } catch (EncodeException noJson) {
             // If this exception propagated, the calls behind this one would not be sent.
             calls.remove(id).ifPresent(call -> call.fail(BadRequests.because("args", "not JSON", "JSON values")));
@@ -422,7 +424,7 @@ final class ReconnectingSocket {
             sendBacklog();
             watcher.startAgain();
             opened.tryComplete();
-            if (!expectsWelcome || connection.filter(Connection::isWelcomed).isPresent()) {
+            if (!expectsWelcome || announced().hasWelcome()) {
                 notifyReconnect();
             }
         }
@@ -482,7 +484,8 @@ final class ReconnectingSocket {
                 // A member that is joining refuses at once. So the client leaves it only between
                 // changes of counters, which the next member can then take.
                 connection
-                        .filter(current -> !unavailable || current.isWelcomed() || !calls.anyCounterChangeInFlight())
+                        .filter(current ->
+                                !unavailable || announced().hasWelcome() || !calls.anyCounterChangeInFlight())
                         .ifPresent(current -> current.onResponse(unavailable));
             }
             sendBacklog();
@@ -520,7 +523,7 @@ final class ReconnectingSocket {
 
         /** What one type lacks is no reason to leave a member. One without a health check does not mark a lost quorum either. */
         private boolean concernsOnlyEntities(JsonObject details) {
-            return WelcomeDocument.offers(welcome(), Op.CLUSTER_HEALTH.label())
+            return announced().offers(Op.CLUSTER_HEALTH.label())
                     ? details.containsKey(EntityArgs.DELIVERED) && !details.containsKey(LockFailures.NO_QUORUM)
                     : details.containsKey(EntityArgs.LOAD_FAILED);
         }
