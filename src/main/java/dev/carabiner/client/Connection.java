@@ -26,8 +26,6 @@ final class Connection implements MemberSocket.Listener {
 
     /** How long a connection must have lasted for its end to start a new series of tries. */
     private static final Duration STABLE_PERIOD = Duration.ofSeconds(1);
-    /** How long an abandoned socket stays open after its successor has carried all retries. */
-    private static final Duration CUT_DELAY = Duration.ofSeconds(1);
 
     /** A member that leaves closes its socket before this time, unless its host has failed. */
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(15);
@@ -45,6 +43,7 @@ final class Connection implements MemberSocket.Listener {
     private final SocketClients sockets;
     private final SlowDials slowDials;
     private final Discovery discovery;
+    private final AbandonedSocket abandoned;
     private final CredentialRefusals refusals = new CredentialRefusals();
 
     private Optional<MemberSocket> current = Optional.empty();
@@ -63,16 +62,6 @@ final class Connection implements MemberSocket.Listener {
     private ClientOptions currentOptions;
 
     private Optional<OwnerSearch> search = Optional.empty();
-    /**
-     * The socket that the client has abandoned. When it is cut, its member withdraws the client's
-     * waits. If that reached the owner before the waits arrived through the next member, they would
-     * lose their places. So the client cuts it only after the next socket has had time to carry
-     * them.
-     */
-    private Optional<MemberSocket> abandoned = Optional.empty();
-
-    private Optional<Timers.Timer> cutTimer = Optional.empty();
-
     private Optional<CloseReason> lastCloseReason = Optional.empty();
     private Optional<Timers.Timer> retryTimer = Optional.empty();
     private long reconnectSoonNanos;
@@ -133,6 +122,7 @@ final class Connection implements MemberSocket.Listener {
         this.user = user;
         this.awaited = !options.connecting().isZero();
         this.sockets = new SocketClients(vertx, ticker, options);
+        this.abandoned = new AbandonedSocket(timers, user::onLateResult);
         this.slowDials = new SlowDials(timers);
         this.discovery = new Discovery(Address.allOf(options));
         connect();
@@ -192,7 +182,7 @@ final class Connection implements MemberSocket.Listener {
         socket.connect(ip, currentOptions, offersSubprotocol ? Discovery.offered(options) : List.of());
         // A member that the client has abandoned may be nearer than the healthy ones, and win each race.
         rotation.overlapDelay()
-                .filter(delay -> isCurrent(socket) && abandoned.isEmpty())
+                .filter(delay -> isCurrent(socket) && !abandoned.exists())
                 .ifPresent(delay -> slowDials.takeAfter(delay, socket, () -> {
                     current = Optional.empty();
                     Duration unused = rotation.moveOn(false); // The delay was the pause.
@@ -259,24 +249,13 @@ final class Connection implements MemberSocket.Listener {
 
     /** Records that the current socket has carried every call that an earlier one had carried. */
     void retriesSent() {
-        if (up && abandoned.isPresent() && cutTimer.isEmpty()) {
-            cutTimer = Optional.of(timers.after(CUT_DELAY, this::cutAbandoned));
+        if (up) {
+            abandoned.retriesSent();
         }
-    }
-
-    private void cutAbandoned() {
-        cutTimer.ifPresent(Timers.Timer::cancel);
-        cutTimer = Optional.empty();
-        abandoned.ifPresent(MemberSocket::cut);
-        abandoned = Optional.empty();
     }
 
     @Override
     public void onMessage(MemberSocket from, String text) {
-        if (!isCurrent(from)) {
-            abandoned.filter(from::equals).ifPresent(socket -> onLateMessage(text));
-            return;
-        }
         ServerMessage message;
         try {
             message = ServerMessage.parse(text);
@@ -310,16 +289,6 @@ final class Connection implements MemberSocket.Listener {
             }
         } else if (up) {
             user.onMessage(message);
-        }
-    }
-
-    private void onLateMessage(String text) {
-        try {
-            if (ServerMessage.parse(text) instanceof ServerMessage.Result result) {
-                user.onLateResult(result);
-            }
-        } catch (IllegalArgumentException garbled) {
-            LOG.log(Level.DEBUG, "an abandoned socket has sent an invalid message", garbled);
         }
     }
 
@@ -512,8 +481,7 @@ final class Connection implements MemberSocket.Listener {
     void leave(String reason) {
         current.ifPresent(socket -> {
             if (up) {
-                cutAbandoned();
-                abandoned = Optional.of(socket);
+                abandoned.keep(socket);
             } else {
                 socket.cut();
             }
@@ -545,7 +513,7 @@ final class Connection implements MemberSocket.Listener {
         endSearch();
         slowDials.cutAll();
         retryTimer.ifPresent(Timers.Timer::cancel);
-        cutAbandoned();
+        abandoned.cut();
         up = false;
         Future<Void> closing = current.map(MemberSocket::close).orElseGet(Future::succeededFuture);
         current = Optional.empty();
