@@ -37,29 +37,22 @@ final class Connection implements MemberSocket.Listener {
     private final Ticker ticker;
     private final Timers timers;
     private final ClientOptions options;
-    private final Credentials credentials;
+    private final Authentication authentication;
     private final AddressRotation rotation;
     private final User user;
     private final SocketClients sockets;
     private final SlowDials slowDials;
     private final Discovery discovery;
     private final AbandonedSocket abandoned;
-    private final CredentialRefusals refusals = new CredentialRefusals();
 
     private Optional<MemberSocket> current = Optional.empty();
     private FailoverPolicy failover = new FailoverPolicy(() -> announced().takesTimeouts());
     private boolean up;
 
-    /** Whether the caller of {@code connect} still waits, and so should learn of a mistake at once. */
-    private boolean awaited;
-
     /** False once a proxy has swallowed the subprotocol, if the client can do without it. */
     private boolean offersSubprotocol = true;
 
     private Announcements announced;
-
-    /** The options with the credential of the current socket. */
-    private ClientOptions currentOptions;
 
     private Optional<OwnerSearch> search = Optional.empty();
     private Optional<CloseReason> lastCloseReason = Optional.empty();
@@ -115,12 +108,11 @@ final class Connection implements MemberSocket.Listener {
         this.timers = timers;
         this.reconnectSoonNanos = ticker.nanoTime();
         this.options = options;
-        this.currentOptions = options;
         this.announced = new Announcements(options.frame());
-        this.credentials = credentials;
+        this.authentication =
+                new Authentication(options, credentials, user.owner().isPresent());
         this.rotation = rotation;
         this.user = user;
-        this.awaited = !options.connecting().isZero();
         this.sockets = new SocketClients(vertx, ticker, options);
         this.abandoned = new AbandonedSocket(timers, user::onLateResult);
         this.slowDials = new SlowDials(timers);
@@ -151,18 +143,9 @@ final class Connection implements MemberSocket.Listener {
     }
 
     private void attempt() {
-        try {
-            ClientOptions next = credentials.next();
-            if (!next.credential().equals(currentOptions.credential())) {
-                refusals.forget();
-            }
-            currentOptions = next;
-        } catch (RuntimeException none) {
-            if (!awaited) {
-                throw none; // The source of the credential may be down too.
-            }
-            user.refused(new OperationFailure(
-                    ErrorCode.UNAUTHENTICATED, "credential: missing or unusable (expected: visible ASCII characters)"));
+        Optional<OperationFailure> unusable = authentication.refresh();
+        if (unusable.isPresent()) {
+            user.refused(unusable.get());
             return;
         }
         Address address = rotation.current();
@@ -179,7 +162,7 @@ final class Connection implements MemberSocket.Listener {
     }
 
     private void dial(MemberSocket socket, String ip) {
-        socket.connect(ip, currentOptions, offersSubprotocol ? Discovery.offered(options) : List.of());
+        socket.connect(ip, authentication.options(), offersSubprotocol ? Discovery.offered(options) : List.of());
         // A member that the client has abandoned may be nearer than the healthy ones, and win each race.
         rotation.overlapDelay()
                 .filter(delay -> isCurrent(socket) && !abandoned.exists())
@@ -239,10 +222,7 @@ final class Connection implements MemberSocket.Listener {
     private void use(MemberSocket fresh) {
         up = true;
         failover = new FailoverPolicy(() -> announced().takesTimeouts());
-        awaited = false;
-        if (credentials.exist()) {
-            refusals.forget(); // Without a credential, the handshake proves nothing.
-        }
+        authentication.onUp();
         LOG.log(Level.DEBUG, "connected to {0}", fresh.address());
         user.up();
     }
@@ -281,7 +261,7 @@ final class Connection implements MemberSocket.Listener {
             LeavingEvent.parse(event.data()).ifPresent(leaving -> drain(from, leaving));
         } else if (message instanceof ServerMessage.Event event && event.name().equals(WelcomeDocument.MEMBERS)) {
             if (up && options.discovering()) {
-                rotation.replace(discovery.addresses(from.address(), event.data(), credentials.exist()));
+                rotation.replace(discovery.addresses(from.address(), event.data(), authentication.hasCredential()));
             }
         } else if (message.respondsTo(HealthProbe.ID)) {
             if (failover.onProbeResponse(message)) {
@@ -299,7 +279,7 @@ final class Connection implements MemberSocket.Listener {
     }
 
     private void welcomed(MemberSocket from, JsonObject welcome) {
-        refusals.forget();
+        authentication.onWelcome();
         user.welcomed();
         user.owner().filter(owner -> !up).ifPresent(owner -> useIfApproved(from, owner));
         if (!options.discovering()) {
@@ -309,7 +289,7 @@ final class Connection implements MemberSocket.Listener {
             leave("it is a member of another cluster");
             return;
         }
-        rotation.replace(discovery.addresses(from.address(), welcome, credentials.exist()));
+        rotation.replace(discovery.addresses(from.address(), welcome, authentication.hasCredential()));
         if (!up && user.owner().isEmpty()) {
             use(from);
         }
@@ -339,7 +319,7 @@ final class Connection implements MemberSocket.Listener {
     }
 
     private void onSlowRefusal(OperationFailure refusal) {
-        if (givesUpAfter(Optional.of(refusal))) {
+        if (givesUpAfter(refusal)) {
             user.refused(refusal);
         } else {
             user.failed(ClientState.UNAUTHENTICATED, refusal);
@@ -365,13 +345,15 @@ final class Connection implements MemberSocket.Listener {
         // A discovered address that refuses the handshake may belong to anyone, or reject the name.
         Optional<OperationFailure> refusal =
                 closeReason.refusal(gone.address()).filter(refused -> wasUp || discovery.isGiven(gone.address()));
-        if (givesUpAfter(refusal)) {
-            user.refused(refusal.orElseThrow());
+        if (refusal.isEmpty()) {
+            authentication.onOtherFailure(rotation.triesPerRound(), ticker.nanoTime());
+        } else if (givesUpAfter(refusal.get())) {
+            user.refused(refusal.get());
             return;
         }
         if (refusal.isPresent()) {
             user.failed(ClientState.UNAUTHENTICATED, refusal.get());
-        } else if (wasUp || !refusals.areOngoing()) {
+        } else if (wasUp || !authentication.isRefused()) {
             user.failed(ClientState.CONNECTING, LockFailures.unavailable(gone.address() + ": " + closeReason));
         }
         if (wasUp && gone.age(ticker.nanoTime()).compareTo(STABLE_PERIOD) > 0) {
@@ -401,27 +383,8 @@ final class Connection implements MemberSocket.Listener {
         }
     }
 
-    private boolean givesUpAfter(Optional<OperationFailure> refusal) {
-        if (refusal.filter(this::canTryAnotherCredential).isPresent()) {
-            refusals.forget();
-            return false;
-        }
-        if (awaited) {
-            return refusal.isPresent();
-        }
-        boolean keepsTrying = user.owner().isPresent() || credentials.areNeverGivenUp();
-        if (refusal.isPresent() && !refusals.areOngoing()) {
-            LOG.log(
-                    Level.WARNING,
-                    "{0}; the client keeps trying{1}",
-                    refusal.get().getMessage(),
-                    keepsTrying ? "" : " for a minute");
-        }
-        return refusals.givesUpAfter(refusal.isPresent(), rotation.triesPerRound(), ticker.nanoTime()) && !keepsTrying;
-    }
-
-    private boolean canTryAnotherCredential(OperationFailure refusal) {
-        return refusal.code() == ErrorCode.UNAUTHENTICATED && credentials.isThereAnother();
+    private boolean givesUpAfter(OperationFailure refusal) {
+        return authentication.givesUpAfter(refusal, rotation.triesPerRound(), ticker.nanoTime());
     }
 
     /** Records a response, and leaves a member that responds only with {@code unavailable}. */
@@ -455,8 +418,8 @@ final class Connection implements MemberSocket.Listener {
     void searchOwner(Runnable onFound) {
         endSearch();
         if (announced().offers(WelcomeDocument.OWNER) && rotation.hasOthers()) {
-            search = Optional.of(
-                    new OwnerSearch(vertx.getOrCreateContext(), sockets, currentOptions, announced.welcome(), onFound));
+            search = Optional.of(new OwnerSearch(
+                    vertx.getOrCreateContext(), sockets, authentication.options(), announced.welcome(), onFound));
         }
     }
 
