@@ -115,7 +115,8 @@ public final class CarabinerClient {
         }
         warnOfClearText(options, credentials);
         Context owner = vertx.getOrCreateContext();
-        ReconnectingSocket link = new ReconnectingSocket(LinkLoop.of(vertx), options, credentials, new Random());
+        LinkLoop loop = LinkLoop.of(vertx);
+        ReconnectingSocket link = new ReconnectingSocket(loop, options, credentials, new Random());
         JsonLink json = new JsonLink(link::callForLocks, link::bulkBytes, link::welcome, link::outage, link::servedNanos);
         link.onDisconnect(json::disconnected);
         link.onEvent(json::onEvent);
@@ -125,7 +126,7 @@ public final class CarabinerClient {
                 link,
                 new HolderLocks(
                         context, json, options.holder().isEmpty() ? DefaultHolder.ofClient() : options.holder()));
-        link.owner().ifPresent(embedding -> embedding.takeLink(context, json));
+        loop.embedder().ifPresent(embedder -> embedder.takeLink(context, json));
         // Verticles may work under the locks of a client that belongs to Vert.x until they have
         // stopped.
         Closeable closing = done -> {

@@ -2,7 +2,6 @@ package dev.carabiner.client;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
-import dev.carabiner.internal.holder.lease.ClientOwner;
 import dev.carabiner.internal.ports.Ticker;
 import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.protocol.LeavingEvent;
@@ -43,6 +42,7 @@ final class Connection implements MemberSocket.Listener {
     private final SocketClients sockets;
     private final SlowDials slowDials;
     private final Discovery discovery;
+    private final MemberApproval approval;
     private final AbandonedSocket abandoned;
 
     private Optional<MemberSocket> current = Optional.empty();
@@ -61,11 +61,6 @@ final class Connection implements MemberSocket.Listener {
 
     /** Receives the events of a connection. */
     interface User {
-        /** Returns the code that has to approve each member, if there is any. */
-        default Optional<ClientOwner> owner() {
-            return Optional.empty();
-        }
-
         /** A socket is open, and nothing has been sent over it yet. */
         void up();
 
@@ -94,29 +89,23 @@ final class Connection implements MemberSocket.Listener {
         void threw(Throwable cause);
     }
 
-    /** Begins to connect. Each {@code nowNanos} that the methods take must be a time of {@code ticker}. */
-    Connection(
-            Vertx vertx,
-            Ticker ticker,
-            Timers timers,
-            ClientOptions options,
-            Credentials credentials,
-            AddressRotation rotation,
-            User user) {
-        this.vertx = vertx;
-        this.ticker = ticker;
-        this.timers = timers;
+    /** Begins to connect. Each {@code nowNanos} that the methods take must be a time of the ticker of {@code loop}. */
+    Connection(LinkLoop loop, ClientOptions options, Credentials credentials, AddressRotation rotation, User user) {
+        this.vertx = loop.vertx();
+        this.ticker = loop.ticker();
+        this.timers = loop.timers();
         this.reconnectSoonNanos = ticker.nanoTime();
         this.options = options;
         this.announced = new Announcements(options.frame());
         this.authentication =
-                new Authentication(options, credentials, user.owner().isPresent());
+                new Authentication(options, credentials, loop.embedder().isPresent());
         this.rotation = rotation;
         this.user = user;
         this.sockets = new SocketClients(vertx, ticker, options);
         this.abandoned = new AbandonedSocket(timers, user::onLateResult);
         this.slowDials = new SlowDials(timers);
         this.discovery = new Discovery(Address.allOf(options));
+        this.approval = new MemberApproval(loop, options, discovery);
         connect();
     }
 
@@ -205,10 +194,7 @@ final class Connection implements MemberSocket.Listener {
             switchTo(fresh);
         }
         slowDials.cutAll();
-        // Otherwise the member gets no call until its welcome has shown which cluster it is in.
-        if (isCurrent(fresh)
-                && discovery.isGiven(fresh.address())
-                && user.owner().isEmpty()) {
+        if (isCurrent(fresh) && approval.trusts(fresh.address())) {
             use(fresh);
         }
     }
@@ -281,26 +267,24 @@ final class Connection implements MemberSocket.Listener {
     private void welcomed(MemberSocket from, JsonObject welcome) {
         authentication.onWelcome();
         user.welcomed();
-        user.owner().filter(owner -> !up).ifPresent(owner -> useIfApproved(from, owner));
-        if (!options.discovering()) {
-            return;
-        }
-        if (!discovery.accepts(from.address(), welcome)) {
+        if (!approval.isOwnCluster(from.address(), welcome)) {
             leave("it is a member of another cluster");
             return;
         }
-        rotation.replace(discovery.addresses(from.address(), welcome, authentication.hasCredential()));
-        if (!up && user.owner().isEmpty()) {
-            use(from);
+        if (options.discovering() && isCurrent(from)) {
+            rotation.replace(discovery.addresses(from.address(), welcome, authentication.hasCredential()));
+        }
+        if (!up) {
+            useIfApproved(from, welcome);
         }
     }
 
-    private void useIfApproved(MemberSocket socket, ClientOwner owner) {
-        owner.approve(String.valueOf(announced.welcome().getValue("cluster"))).onComplete(approval -> {
-            if (isCurrent(socket) && approval.succeeded()) {
+    private void useIfApproved(MemberSocket socket, JsonObject welcome) {
+        approval.approve(welcome).onComplete(verdict -> {
+            if (isCurrent(socket) && verdict.succeeded()) {
                 use(socket);
             } else if (isCurrent(socket)) {
-                leave(String.valueOf(approval.cause().getMessage()));
+                leave(String.valueOf(verdict.cause().getMessage()));
             }
         });
     }
@@ -336,9 +320,7 @@ final class Connection implements MemberSocket.Listener {
         endSearch();
         announced = new Announcements(options.frame());
         up = false;
-        offersSubprotocol &= options.discovering()
-                || user.owner().isPresent()
-                || !closeReason.toString().contains("Invalid subprotocol");
+        offersSubprotocol &= !approval.trustsAll() || !closeReason.toString().contains("Invalid subprotocol");
         current = Optional.empty();
         lastCloseReason = Optional.of(closeReason);
         LOG.log(wasUp ? Level.INFO : Level.DEBUG, "{0}: {1}", gone.address(), closeReason);

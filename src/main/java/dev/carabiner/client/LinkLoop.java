@@ -8,6 +8,7 @@ import dev.carabiner.internal.vertx.Contexts;
 import dev.carabiner.internal.vertx.SystemTicker;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
+import java.util.Optional;
 
 /** The event loop on which a link works, with its clock and its timers. */
 record LinkLoop(Vertx vertx, Context context, Ticker ticker, Timers timers) {
@@ -20,5 +21,10 @@ record LinkLoop(Vertx vertx, Context context, Ticker ticker, Timers timers) {
         // closes, when the client still has leases to release.
         Context context = caller.get(ClientOwner.class) != null ? caller : Contexts.createLasting(vertx);
         return new LinkLoop(vertx, context, new SystemTicker(), new ContextTimers(context));
+    }
+
+    /** Returns the code of Carabiner that runs a client on this loop, if the user does not. */
+    Optional<ClientOwner> embedder() {
+        return Optional.ofNullable(context.get(ClientOwner.class));
     }
 }

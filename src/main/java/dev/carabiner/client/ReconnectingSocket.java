@@ -5,10 +5,8 @@ import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.Registration;
 import dev.carabiner.internal.base.text.OwnJson;
-import dev.carabiner.internal.holder.lease.ClientOwner;
 import dev.carabiner.internal.holder.lease.Outage;
 import dev.carabiner.internal.ports.Ticker;
-import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.protocol.BadRequests;
 import dev.carabiner.internal.protocol.EntityArgs;
 import dev.carabiner.internal.protocol.LeavingEvent;
@@ -56,8 +54,7 @@ final class ReconnectingSocket {
     private final Vertx vertx;
     private final Context context;
     private final Ticker ticker;
-    private final Timers timers;
-    private final Optional<ClientOwner> owner;
+    private final LinkLoop loop;
     private final ClientOptions options;
     private final Credentials credentials;
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
@@ -112,17 +109,16 @@ final class ReconnectingSocket {
         this.vertx = loop.vertx();
         this.context = loop.context();
         this.ticker = loop.ticker();
-        this.timers = loop.timers();
+        this.loop = loop;
         this.options = options;
         this.credentials = credentials;
-        this.owner = Optional.ofNullable(context.get(ClientOwner.class));
         this.calls = new Calls(options.inFlight());
         this.move = new OwnerMove(vertx, ticker, calls, this::sendBacklog);
         this.watcher = new Watcher(
                 vertx,
                 (op, args, outcome) -> admit(new Request(op, args, ticker.nanoTime(), outcome), false),
                 this::dispatch);
-        this.abandoned = new AbandonedAcquires(ticker, timers, request -> admit(request, false));
+        this.abandoned = new AbandonedAcquires(ticker, loop.timers(), request -> admit(request, false));
         this.rotation = rotation;
     }
 
@@ -136,8 +132,7 @@ final class ReconnectingSocket {
                 downNanos = ticker.nanoTime();
                 countedUntilNanos = downNanos;
                 // Created on this context, so that its sockets belong to it too.
-                connection = Optional.of(
-                        new Connection(vertx, ticker, timers, options, credentials, rotation, new ConnectionEvents()));
+                connection = Optional.of(new Connection(loop, options, credentials, rotation, new ConnectionEvents()));
                 if (over.isEmpty()) {
                     tickTimer = vertx.setPeriodic(TICK_INTERVAL_MILLIS, tick -> tick(ticker.nanoTime()));
                 } else {
@@ -146,10 +141,6 @@ final class ReconnectingSocket {
             }
         });
         return options.connecting().isZero() ? Future.succeededFuture() : opened.future();
-    }
-
-    Optional<ClientOwner> owner() {
-        return owner;
     }
 
     ClientStates states() {
@@ -406,11 +397,6 @@ final class ReconnectingSocket {
 
     /** Handles the events of the connection. */
     private final class ConnectionEvents implements Connection.User, ServerMessage.Cases<Boolean> {
-        @Override
-        public Optional<ClientOwner> owner() {
-            return owner;
-        }
-
         @Override
         public void up() {
             member = connection.flatMap(Connection::member);

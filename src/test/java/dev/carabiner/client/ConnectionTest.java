@@ -31,6 +31,7 @@ final class ConnectionTest {
 
     private final ManualTime time = new ManualTime();
     private final Promise<Void> up = Promise.promise();
+    private Context context;
     private Executor loop;
     private Connection connection;
     private int attempts;
@@ -44,10 +45,15 @@ final class ConnectionTest {
         // Always draws zero, so the pauses of the first round are as short as they can be.
         var rotation = new AddressRotation(
                 options.addresses().stream().map(Address::parse).toList(), () -> 0L);
-        Context context = vertx.getOrCreateContext();
+        context = vertx.getOrCreateContext();
         loop = task -> context.runOnContext(now -> task.run());
         connection = CompletableFuture.supplyAsync(
-                        () -> new Connection(vertx, time, time, options, credentials, rotation, new AwaitingUser()),
+                        () -> new Connection(
+                                new LinkLoop(vertx, context, time, time),
+                                options,
+                                credentials,
+                                rotation,
+                                new AwaitingUser()),
                         loop)
                 .join();
         TestCluster.await(up.future());
@@ -116,34 +122,33 @@ final class ConnectionTest {
 
     @ParameterizedTest
     @CsvSource({"false, false", "true, false", "false, true"})
-    void refusedCredential_endsAClientAfterAMinute_unlessItHasAnOwnerOrNeverGivesUp(
-            boolean owned, boolean neverGivesUp, Vertx vertx) {
+    void refusedCredential_endsAClientAfterAMinute_unlessItIsEmbeddedOrNeverGivesUp(
+            boolean embedded, boolean neverGivesUp, Vertx vertx) {
         FakeMember member = new FakeMember(vertx);
         member.refuse(401);
         ClientOptions options =
                 ClientOptions.of(member.url()).withCredential("wrong").connectingInBackground();
         var rotation = new AddressRotation(List.of(Address.parse(URI.create(member.url()))), () -> 0L);
         var credentials = neverGivesUp ? Credentials.neverGivenUp(options) : new Credentials(options, Optional.empty());
+        if (embedded) {
+            context.put(ClientOwner.class, new ApprovingOwner());
+        }
         AtomicBoolean ended = new AtomicBoolean();
         Connection.User user = new AwaitingUser() {
-            @Override
-            public Optional<ClientOwner> owner() {
-                return owned ? Optional.of(new ApprovingOwner()) : Optional.empty();
-            }
-
             @Override
             public void refused(OperationFailure refusal) {
                 ended.set(true);
             }
         };
-        onContext(() -> connection = new Connection(vertx, time, time, options, credentials, rotation, user));
+        onContext(() -> connection =
+                new Connection(new LinkLoop(vertx, context, time, time), options, credentials, rotation, user));
 
         TestCluster.awaitUntil("the end, or five minutes of tries", () -> {
             onContext(() -> time.passMillis(30_000));
             return ended.get() || member.handshakes() > 10;
         });
 
-        assertThat(ended.get()).isEqualTo(!owned && !neverGivesUp);
+        assertThat(ended.get()).isEqualTo(!embedded && !neverGivesUp);
     }
 
     private class AwaitingUser implements Connection.User {
