@@ -118,9 +118,9 @@ public final class CarabinerClient {
         LinkLoop loop = LinkLoop.of(vertx);
         ReconnectingSocket link = new ReconnectingSocket(loop, options, credentials, new Random());
         JsonLink json = new JsonLink(link::callForLocks, link::bulkBytes, link::welcome, link::outage, link::servedNanos);
-        link.onDisconnect(json::disconnected);
-        link.onEvent(json::onEvent);
-        link.onReconnect(json::reconnected);
+        link.listeners().onDisconnect(json::disconnected);
+        link.listeners().onEvent(json::onEvent);
+        link.listeners().onReconnect(json::reconnected);
         OwnContext context = new OwnContext(vertx, link.context(), owner);
         CarabinerClient client = new CarabinerClient(
                 link,
@@ -267,7 +267,7 @@ public final class CarabinerClient {
      */
     @CanIgnoreReturnValue
     public Registration onEvent(BiConsumer<String, JsonObject> listener) {
-        return link.listen(listener);
+        return link.listeners().listen(listener);
     }
 
     /** Returns how the client is connected now. */

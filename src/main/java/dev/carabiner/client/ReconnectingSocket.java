@@ -3,7 +3,6 @@ package dev.carabiner.client;
 import java.util.OptionalLong;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
-import dev.carabiner.Registration;
 import dev.carabiner.internal.base.text.OwnJson;
 import dev.carabiner.internal.holder.lease.Outage;
 import dev.carabiner.internal.ports.Ticker;
@@ -23,14 +22,10 @@ import io.vertx.core.json.EncodeException;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
@@ -57,9 +52,7 @@ final class ReconnectingSocket {
     private final LinkLoop loop;
     private final ClientOptions options;
     private final Credentials credentials;
-    private final List<Listener> listeners = new CopyOnWriteArrayList<>();
-    private final List<Runnable> reconnectListeners = new CopyOnWriteArrayList<>();
-    private final List<Runnable> disconnectListeners = new CopyOnWriteArrayList<>();
+    private final LinkListeners listeners;
     private final Promise<Void> opened = Promise.promise();
     private final Promise<Void> closed = Promise.promise();
     private final ClientStates states = new ClientStates();
@@ -112,12 +105,13 @@ final class ReconnectingSocket {
         this.loop = loop;
         this.options = options;
         this.credentials = credentials;
+        this.listeners = new LinkListeners(context);
         this.calls = new Calls(options.inFlight());
         this.move = new OwnerMove(vertx, ticker, calls, this::sendBacklog);
         this.watcher = new Watcher(
                 vertx,
                 (op, args, outcome) -> admit(new Request(op, args, ticker.nanoTime(), outcome), false),
-                this::dispatch);
+                listeners::dispatch);
         this.abandoned = new AbandonedAcquires(ticker, loop.timers(), request -> admit(request, false));
         this.rotation = rotation;
     }
@@ -181,14 +175,8 @@ final class ReconnectingSocket {
         return closed.future();
     }
 
-    /** Registers a listener that runs on the context of the link. */
-    void onEvent(BiConsumer<String, JsonObject> listener) {
-        listeners.add(new Listener(context, listener));
-    }
-
-    /** Registers a listener that runs when calls go over another socket than before. */
-    void onReconnect(Runnable listener) {
-        reconnectListeners.add(listener);
+    LinkListeners listeners() {
+        return listeners;
     }
 
     /**
@@ -199,10 +187,6 @@ final class ReconnectingSocket {
         move.onlyIf(condition);
     }
 
-    void onDisconnect(Runnable listener) {
-        disconnectListeners.add(listener);
-    }
-
     Optional<Outage> outage() {
         return isUp() ? Optional.empty() : Optional.of(new Outage(downNanos, noResponse()));
     }
@@ -211,45 +195,6 @@ final class ReconnectingSocket {
         return states.current() == ClientState.UNAUTHENTICATED
                 ? "a member has refused the credential: " + states.reason()
                 : "no member responded in time" + lastCloseReason();
-    }
-
-    /** Registers a listener that runs on the context of the caller. */
-    Registration listen(BiConsumer<String, JsonObject> handler) {
-        Listener listener = new Listener(vertx.getOrCreateContext(), handler);
-        listeners.add(listener);
-        return listener;
-    }
-
-    private void dispatch(String event, JsonObject data) {
-        listeners.forEach(listener -> listener.dispatch(event, data));
-    }
-
-    private final class Listener implements Registration {
-        private final Context caller;
-        private final BiConsumer<String, JsonObject> handler;
-
-        Listener(Context caller, BiConsumer<String, JsonObject> handler) {
-            this.caller = caller;
-            this.handler = handler;
-        }
-
-        void dispatch(String event, JsonObject data) {
-            try {
-                caller.runOnContext(there -> {
-                    if (listeners.contains(this)) {
-                        handler.accept(event, data);
-                    }
-                });
-            } catch (RejectedExecutionException ended) {
-                // The context of a verticle with its own threads ends with the verticle.
-                LOG.log(System.Logger.Level.DEBUG, "the listener of an event has ended", ended);
-            }
-        }
-
-        @Override
-        public void cancel() {
-            listeners.remove(this);
-        }
     }
 
     Future<JsonObject> call(String op, JsonObject args) {
@@ -431,7 +376,7 @@ final class ReconnectingSocket {
         public void down(CloseReason closeReason) {
             member = Optional.empty();
             downNanos = ticker.nanoTime();
-            disconnectListeners.forEach(Runnable::run);
+            listeners.disconnected();
             calls.removeUnrepeatable()
                     .forEach(call ->
                             call.fail(unavailable(call.op() + " may or may not have been executed: " + closeReason)));
@@ -517,7 +462,7 @@ final class ReconnectingSocket {
         @Override
         public Boolean event(ServerMessage.Event message) {
             watcher.onEvent(message.name(), message.data());
-            dispatch(message.name(), message.data());
+            listeners.dispatch(message.name(), message.data());
             return false;
         }
     }
@@ -526,7 +471,7 @@ final class ReconnectingSocket {
         if (reconnectedNanos.isPresent() && isUp()) {
             reconnectedNanos = Optional.empty();
             sendBacklog();
-            reconnectListeners.forEach(Runnable::run);
+            listeners.reconnected();
         }
     }
 

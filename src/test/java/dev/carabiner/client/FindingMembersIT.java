@@ -185,7 +185,7 @@ final class FindingMembersIT {
         ReconnectingSocket link =
                 opened(options(given.url()).withCredential("hunter2").discoveringMembers());
         List<String> events = new CopyOnWriteArrayList<>();
-        link.onEvent((event, data) -> events.add(event));
+        link.listeners().onEvent((event, data) -> events.add(event));
 
         retire(given, link);
 

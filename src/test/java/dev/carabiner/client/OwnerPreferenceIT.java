@@ -82,7 +82,7 @@ final class OwnerPreferenceIT {
     @Test
     void busyClient_movesToTheOwner_andSendsNothingTwice() {
         AtomicInteger reconnects = new AtomicInteger();
-        link.onReconnect(reconnects::incrementAndGet);
+        link.listeners().onReconnect(reconnects::incrementAndGet);
 
         workUntil(() -> serving().equals("b"));
 

@@ -33,8 +33,9 @@ final class ReconnectIT {
         var unused = TestCluster.await(link.call("lock.get", JsonObject.of()));
         Promise<Boolean> waited = Promise.promise();
         long beganNanos = System.nanoTime();
-        link.onReconnect(() -> waited.tryComplete(
-                WelcomeDocument.offers(link.welcome(), "lock.renewAll") || System.nanoTime() - beganNanos > 1e9));
+        link.listeners()
+                .onReconnect(() -> waited.tryComplete(WelcomeDocument.offers(link.welcome(), "lock.renewAll")
+                        || System.nanoTime() - beganNanos > 1e9));
         if (!welcomesAgain) {
             member.greet(socket -> {});
         }

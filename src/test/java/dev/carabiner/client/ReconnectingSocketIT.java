@@ -509,8 +509,9 @@ final class ReconnectingSocketIT {
                 new JsonObject().put("state", new JsonObject().put("ring", new JsonObject().put("version", 9)))));
         List<JsonObject> events = new CopyOnWriteArrayList<>();
         ReconnectingSocket link = openedToBoth();
-        link.onEvent(
-                (event, data) -> events.add(new JsonObject().put("event", event).put("data", data)));
+        link.listeners()
+                .onEvent((event, data) ->
+                        events.add(new JsonObject().put("event", event).put("data", data)));
         JsonArray topics = new JsonArray().add("ring").add("members");
         JsonObject unused = TestCluster.await(link.call("watch.start", new JsonObject().put("topics", topics)));
         unused = TestCluster.await(
@@ -540,8 +541,8 @@ final class ReconnectingSocketIT {
     void listener_takenBack_isToldNothingMore() {
         ReconnectingSocket link = openedToBoth();
         List<String> events = new CopyOnWriteArrayList<>();
-        Registration cancelled = link.listen((event, data) -> events.add("cancelled " + event));
-        link.onEvent((event, data) -> events.add(event));
+        Registration cancelled = link.listeners().listen((event, data) -> events.add("cancelled " + event));
+        link.listeners().onEvent((event, data) -> events.add(event));
         TestCluster.awaitUntil("a socket", () -> !first.sockets().isEmpty());
         JsonObject message = new JsonObject().put("event", "ring.changed").put("data", new JsonObject());
         FakeMember.say(first.sockets().get(0), message);
@@ -559,8 +560,9 @@ final class ReconnectingSocketIT {
         second.answer((socket, request) -> FakeMember.fail(socket, request, "forbidden"));
         List<String> events = new CopyOnWriteArrayList<>();
         ReconnectingSocket link = openedToBoth();
-        link.onEvent(
-                (event, data) -> events.add(event + data.getJsonArray("topics").encode()));
+        link.listeners()
+                .onEvent((event, data) ->
+                        events.add(event + data.getJsonArray("topics").encode()));
         JsonObject topics = new JsonObject().put("topics", new JsonArray().add("ring"));
         JsonObject unused = TestCluster.await(link.call("watch.start", topics));
         first.close(1001);
@@ -581,7 +583,7 @@ final class ReconnectingSocketIT {
         second.answer((socket, request) -> FakeMember.fail(socket, request, "lost"));
         ReconnectingSocket link = openedToBoth();
         JsonLink json = new JsonLink(link::call);
-        link.onReconnect(json::reconnected);
+        link.listeners().onReconnect(json::reconnected);
         OwnContext context = new OwnContext(vertx, link.context(), link.context());
         Lease lease = TestCluster.await(new HolderLocks(context, json, "").acquire("a", LockOptions.defaults()));
 
@@ -648,7 +650,7 @@ final class ReconnectingSocketIT {
         VerticleBase calling = new VerticleBase() {
             @Override
             public Future<?> start() {
-                var unused = link.listen((event, data) -> {});
+                var unused = link.listeners().listen((event, data) -> {});
                 link.call("lock.get", lock()).onComplete(unheard -> {});
                 return Future.succeededFuture();
             }
@@ -678,7 +680,7 @@ final class ReconnectingSocketIT {
         ReconnectingSocket link = openedToBoth();
         callAndEnd(link);
         Promise<String> heard = Promise.promise();
-        link.onEvent((event, data) -> heard.tryComplete(event));
+        link.listeners().onEvent((event, data) -> heard.tryComplete(event));
 
         awaitAsked(first, 1);
         FakeMember.say(

@@ -29,11 +29,12 @@ public final class SimClient {
                 new Credentials(options, Optional.empty()),
                 new Random(scheduler.random().nextLong()));
         this.link = new JsonLink(socket::callForLocks, socket::bulkBytes, socket::welcome, socket::outage, socket::servedNanos);
-        socket.onDisconnect(
-                () -> scheduler.note(loop + " moves: " + socket.outage().orElseThrow()));
-        socket.onDisconnect(link::disconnected);
-        socket.onEvent(link::onEvent);
-        socket.onReconnect(link::reconnected);
+        socket.listeners()
+                .onDisconnect(
+                        () -> scheduler.note(loop + " moves: " + socket.outage().orElseThrow()));
+        socket.listeners().onDisconnect(link::disconnected);
+        socket.listeners().onEvent(link::onEvent);
+        socket.listeners().onReconnect(link::reconnected);
         var unused = socket.open();
     }
 
@@ -47,6 +48,6 @@ public final class SimClient {
     }
 
     public void onDisconnect(Runnable listener) {
-        socket.onDisconnect(listener);
+        socket.listeners().onDisconnect(listener);
     }
 }
