@@ -25,7 +25,6 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
@@ -33,9 +32,6 @@ import java.util.random.RandomGenerator;
 final class ReconnectingSocket {
     private static final System.Logger LOG = System.getLogger(ReconnectingSocket.class.getName());
     private static final long TICK_INTERVAL_MILLIS = 200;
-
-    /** How long a client connects in the background before it logs why it has no member. */
-    private static final Duration WARNING_DELAY = Duration.ofSeconds(5);
 
     /** How long renewals wait for a new socket's {@code welcome}, which may allow them in bulk. */
     private static final Duration WELCOME_TIMEOUT = Duration.ofSeconds(1);
@@ -62,6 +58,7 @@ final class ReconnectingSocket {
     private final Watcher watcher;
     private final AddressRotation rotation;
     private final OwnerMove move;
+    private final ConnectTimeout connectTimeout;
     private final AbandonedAcquires abandoned;
     private Optional<Connection> connection = Optional.empty();
     private Optional<OperationFailure> over = Optional.empty();
@@ -74,11 +71,6 @@ final class ReconnectingSocket {
     /** When a new socket opened, until the reconnect listeners have been notified. */
     private Optional<Long> reconnectedNanos = Optional.empty();
 
-    /** How long the link has tried to open its first socket, and when that was last counted. */
-    private long connectingNanos;
-
-    private long countedUntilNanos;
-    private boolean warned;
     private long tickTimer;
 
     /** Written on the context of the link, read from any thread. */
@@ -106,6 +98,7 @@ final class ReconnectingSocket {
         this.options = options;
         this.credentials = credentials;
         this.listeners = new LinkListeners(context);
+        this.connectTimeout = new ConnectTimeout(options);
         this.calls = new Calls(options.inFlight());
         this.move = new OwnerMove(vertx, ticker, calls, this::sendBacklog);
         this.watcher = new Watcher(
@@ -124,7 +117,7 @@ final class ReconnectingSocket {
         context.runOnContext(now -> {
             if (over.isEmpty()) {
                 downNanos = ticker.nanoTime();
-                countedUntilNanos = downNanos;
+                connectTimeout.start(downNanos);
                 // Created on this context, so that its sockets belong to it too.
                 connection = Optional.of(new Connection(loop, options, credentials, rotation, new ConnectionEvents()));
                 if (over.isEmpty()) {
@@ -494,7 +487,7 @@ final class ReconnectingSocket {
         calls.resumeAt(nowNanos);
         sendBacklog(); // Messages may have waited for one that was given up.
         if (!opened.future().isComplete()) {
-            checkConnecting(nowNanos);
+            connectTimeout.tick(nowNanos).ifPresent(this::onConnectTimeout);
         }
     }
 
@@ -503,20 +496,9 @@ final class ReconnectingSocket {
         call.cancelArgs().ifPresent(abandoned::cancel);
     }
 
-    private void checkConnecting(long nowNanos) {
-        // A stall of this loop does not count. A new JVM on a busy host loads classes here for seconds.
-        connectingNanos +=
-                Math.min(nowNanos - countedUntilNanos, TimeUnit.MILLISECONDS.toNanos(2 * TICK_INTERVAL_MILLIS));
-        countedUntilNanos = nowNanos;
-        boolean inBackground = options.connecting().isZero();
-        Duration limit = inBackground ? WARNING_DELAY : options.connecting();
-        if (connectingNanos <= limit.toNanos() || warned) {
-            return;
-        }
-        String why = "no connection to any of " + options.addresses() + " within " + limit.toMillis() + " ms"
-                + lastCloseReason();
-        if (inBackground) {
-            warned = true;
+    private void onConnectTimeout(String what) {
+        String why = what + lastCloseReason();
+        if (options.connecting().isZero()) {
             LOG.log(System.Logger.Level.WARNING, "{0}; the client keeps trying", why);
         } else {
             finish(unavailable(why));
