@@ -54,7 +54,6 @@ final class Connection implements MemberSocket.Listener {
 
     private Announcements announced;
 
-    private Optional<OwnerSearch> search = Optional.empty();
     private Optional<CloseReason> lastCloseReason = Optional.empty();
     private Optional<Timers.Timer> retryTimer = Optional.empty();
     private long reconnectSoonNanos;
@@ -89,12 +88,11 @@ final class Connection implements MemberSocket.Listener {
         void threw(Throwable cause);
     }
 
-    /** Begins to connect. Each {@code nowNanos} that the methods take must be a time of the ticker of {@code loop}. */
+    /** Each {@code nowNanos} that the methods take must be a time of the ticker of {@code loop}. */
     Connection(LinkLoop loop, ClientOptions options, Credentials credentials, AddressRotation rotation, User user) {
         this.vertx = loop.vertx();
         this.ticker = loop.ticker();
         this.timers = loop.timers();
-        this.reconnectSoonNanos = ticker.nanoTime();
         this.options = options;
         this.announced = new Announcements(options.frame());
         this.authentication =
@@ -106,6 +104,11 @@ final class Connection implements MemberSocket.Listener {
         this.slowDials = new SlowDials(timers);
         this.discovery = new Discovery(Address.allOf(options));
         this.approval = new MemberApproval(loop, options, discovery);
+    }
+
+    /** Begins to connect. */
+    void open() {
+        reconnectSoonNanos = ticker.nanoTime();
         connect();
     }
 
@@ -317,7 +320,6 @@ final class Connection implements MemberSocket.Listener {
     private void moveOn(MemberSocket gone, CloseReason closeReason) {
         boolean wasUp = up;
         slowDials.cancelTaking();
-        endSearch();
         announced = new Announcements(options.frame());
         up = false;
         offersSubprotocol &= !approval.trustsAll() || !closeReason.toString().contains("Invalid subprotocol");
@@ -396,30 +398,20 @@ final class Connection implements MemberSocket.Listener {
         return up && rotation.hasOthers() ? current.orElseThrow().roundTrip(nowNanos) : Duration.ZERO;
     }
 
-    /** Searches for the owner of the locks. Runs {@code onFound} if that is another member. */
-    void searchOwner(Runnable onFound) {
-        endSearch();
-        if (announced().offers(WelcomeDocument.OWNER) && rotation.hasOthers()) {
-            search = Optional.of(new OwnerSearch(
-                    vertx.getOrCreateContext(), sockets, authentication.options(), announced.welcome(), onFound));
-        }
+    /** Begins a search for the owner of the locks, if one can succeed. Runs {@code onFound} if that is another member. */
+    Optional<OwnerSearch> searchOwner(Runnable onFound) {
+        return announced().offers(WelcomeDocument.OWNER) && rotation.hasOthers()
+                ? Optional.of(new OwnerSearch(
+                        vertx.getOrCreateContext(), sockets, authentication.options(), announced.welcome(), onFound))
+                : Optional.empty();
     }
 
-    void endSearch() {
-        search.ifPresent(OwnerSearch::close);
-        search = Optional.empty();
-    }
-
-    /**
-     * Switches to the spare socket, if open. No call may be in flight: a wait would lose its place.
-     */
-    void moveToOwner() {
-        search.ifPresent(ended -> ended.take((socket, greetings) -> {
-            switchTo(socket);
-            socket.reportTo(this);
-            greetings.forEach(text -> onMessage(socket, text));
-            use(socket);
-        }));
+    /** Switches to the socket that a search has found. No call may be in flight: a wait would lose its place. */
+    void moveTo(MemberSocket socket, List<String> greetings) {
+        switchTo(socket);
+        socket.reportTo(this);
+        greetings.forEach(text -> onMessage(socket, text));
+        use(socket);
     }
 
     /** Leaves the current member for the next one. */
@@ -436,7 +428,6 @@ final class Connection implements MemberSocket.Listener {
 
     /** Checks whether the member is silent; called periodically. */
     void tick(long nowNanos) {
-        search.ifPresent(running -> running.tick(nowNanos));
         slowDials.cutIf(socket -> isSlowToOpen(socket, nowNanos));
         if (current.filter(socket -> up ? socket.isSilentAt(nowNanos) : isSlowToOpen(socket, nowNanos))
                 .isPresent()) {
@@ -455,7 +446,6 @@ final class Connection implements MemberSocket.Listener {
 
     /** Closes the connection for good. Completes when the socket is closed, or after a second. */
     Future<Void> close() {
-        endSearch();
         slowDials.cutAll();
         retryTimer.ifPresent(Timers.Timer::cancel);
         abandoned.cut();

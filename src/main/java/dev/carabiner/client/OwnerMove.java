@@ -1,7 +1,7 @@
 package dev.carabiner.client;
 
 import dev.carabiner.internal.ports.Ticker;
-import io.vertx.core.Vertx;
+import dev.carabiner.internal.ports.Timers;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -11,20 +11,21 @@ import java.util.function.BooleanSupplier;
  * that none is sent twice. Owned by the context of the link.
  */
 final class OwnerMove {
-    private final Vertx vertx;
     private final Ticker ticker;
+    private final Timers timers;
+    private final Connection connection;
     private final Calls calls;
     private final Runnable sendBacklog;
     private final OwnerPreference preference;
 
-    private Optional<Drain> drain = Optional.empty();
+    private Optional<OwnerSearch> search = Optional.empty();
+    private Optional<Timers.Timer> drainTimer = Optional.empty();
     private volatile BooleanSupplier allowed = () -> true;
 
-    private record Drain(Connection connection, long timer) {}
-
-    OwnerMove(Vertx vertx, Ticker ticker, Calls calls, Runnable sendBacklog) {
-        this.vertx = vertx;
-        this.ticker = ticker;
+    OwnerMove(LinkLoop loop, Connection connection, Calls calls, Runnable sendBacklog) {
+        this.ticker = loop.ticker();
+        this.timers = loop.timers();
+        this.connection = connection;
         this.calls = calls;
         this.sendBacklog = sendBacklog;
         this.preference = new OwnerPreference(ticker.nanoTime());
@@ -36,45 +37,54 @@ final class OwnerMove {
     }
 
     /** Counts a new call, and searches for the owner if that is worthwhile. */
-    void admitted(Request request, Connection connection) {
+    void admitted(Request request) {
         long now = ticker.nanoTime();
         if (preference.searchesAfter(request, connection.roundTrip(now), now) && allowed.getAsBoolean()) {
-            connection.searchOwner(() -> beginDrain(connection));
+            endSearch();
+            search = connection.searchOwner(this::beginDrain);
         }
     }
 
     /** While the link drains, only urgent calls are sent. */
     boolean holdsBackNextCall() {
-        return drain.isPresent() && !calls.isNextUrgent();
+        return drainTimer.isPresent() && !calls.isNextUrgent();
     }
 
     void moveIfDrained() {
-        if (drain.isPresent() && !calls.anyInFlight()) {
-            endDrain(drain.get().connection());
+        if (drainTimer.isPresent() && !calls.anyInFlight()) {
+            endDrain();
         }
     }
 
-    private void beginDrain(Connection connection) {
+    void tick(long nowNanos) {
+        search.ifPresent(running -> running.tick(nowNanos));
+    }
+
+    void endSearch() {
+        search.ifPresent(OwnerSearch::close);
+        search = Optional.empty();
+    }
+
+    private void beginDrain() {
         Duration timeout = OwnerPreference.drainTimeout(connection.roundTrip(ticker.nanoTime()));
-        if (drain.isEmpty() && calls.areFewAndNewerThan(ticker.nanoTime() - timeout.toNanos())) {
-            long timer = vertx.setTimer(timeout.toMillis(), late -> {
-                endDrain(connection);
+        if (drainTimer.isEmpty() && calls.areFewAndNewerThan(ticker.nanoTime() - timeout.toNanos())) {
+            drainTimer = Optional.of(timers.after(timeout, () -> {
+                endDrain();
                 sendBacklog.run();
-            });
-            drain = Optional.of(new Drain(connection, timer));
+            }));
         } else {
-            endDrain(connection);
+            endDrain();
         }
         sendBacklog.run();
     }
 
-    private void endDrain(Connection connection) {
-        drain.map(Drain::timer).ifPresent(vertx::cancelTimer);
-        drain = Optional.empty();
+    private void endDrain() {
+        drainTimer.ifPresent(Timers.Timer::cancel);
+        drainTimer = Optional.empty();
         if (allowed.getAsBoolean() && !calls.anyInFlight()) {
-            connection.moveToOwner();
+            search.ifPresent(found -> found.take(connection::moveTo));
         } else {
-            connection.endSearch();
+            endSearch();
         }
     }
 }

@@ -45,9 +45,7 @@ final class ReconnectingSocket {
     private final Vertx vertx;
     private final Context context;
     private final Ticker ticker;
-    private final LinkLoop loop;
     private final ClientOptions options;
-    private final Credentials credentials;
     private final LinkListeners listeners;
     private final Promise<Void> opened = Promise.promise();
     private final Promise<Void> closed = Promise.promise();
@@ -56,11 +54,10 @@ final class ReconnectingSocket {
     // Owned by the context of the link.
     private final Calls calls;
     private final Watcher watcher;
-    private final AddressRotation rotation;
     private final OwnerMove move;
     private final ConnectTimeout connectTimeout;
     private final AbandonedAcquires abandoned;
-    private Optional<Connection> connection = Optional.empty();
+    private final Connection connection;
     private Optional<OperationFailure> over = Optional.empty();
 
     /** When the last socket ended; before the first, when the link began to connect. */
@@ -94,19 +91,17 @@ final class ReconnectingSocket {
         this.vertx = loop.vertx();
         this.context = loop.context();
         this.ticker = loop.ticker();
-        this.loop = loop;
         this.options = options;
-        this.credentials = credentials;
         this.listeners = new LinkListeners(context);
         this.connectTimeout = new ConnectTimeout(options);
         this.calls = new Calls(options.inFlight());
-        this.move = new OwnerMove(vertx, ticker, calls, this::sendBacklog);
+        this.connection = new Connection(loop, options, credentials, rotation, new ConnectionEvents());
+        this.move = new OwnerMove(loop, connection, calls, this::sendBacklog);
         this.watcher = new Watcher(
                 vertx,
                 (op, args, outcome) -> admit(new Request(op, args, ticker.nanoTime(), outcome), false),
                 listeners::dispatch);
         this.abandoned = new AbandonedAcquires(ticker, loop.timers(), request -> admit(request, false));
-        this.rotation = rotation;
     }
 
     /**
@@ -118,13 +113,8 @@ final class ReconnectingSocket {
             if (over.isEmpty()) {
                 downNanos = ticker.nanoTime();
                 connectTimeout.start(downNanos);
-                // Created on this context, so that its sockets belong to it too.
-                connection = Optional.of(new Connection(loop, options, credentials, rotation, new ConnectionEvents()));
-                if (over.isEmpty()) {
-                    tickTimer = vertx.setPeriodic(TICK_INTERVAL_MILLIS, tick -> tick(ticker.nanoTime()));
-                } else {
-                    connection.map(Connection::close).ifPresent(done -> {}); // The first attempt has ended the link.
-                }
+                tickTimer = vertx.setPeriodic(TICK_INTERVAL_MILLIS, tick -> tick(ticker.nanoTime()));
+                connection.open();
             }
         });
         return options.connecting().isZero() ? Future.succeededFuture() : opened.future();
@@ -146,16 +136,12 @@ final class ReconnectingSocket {
 
     /** Returns how many bytes of leases one {@code lock.renewAll} may have now; 0 if there is none. */
     int bulkBytes() {
-        return announced().bulkBytes();
+        return connection.announced().bulkBytes();
     }
 
     /** The {@code welcome} of the current socket; empty if there is none. */
     JsonObject welcome() {
-        return announced().welcome();
-    }
-
-    private Announcements announced() {
-        return connection.map(Connection::announced).orElseGet(() -> new Announcements(options.frame()));
+        return connection.announced().welcome();
     }
 
     /** See {@link dev.carabiner.internal.holder.lease.LockLink#servedNanos}. */
@@ -181,7 +167,7 @@ final class ReconnectingSocket {
     }
 
     Optional<Outage> outage() {
-        return isUp() ? Optional.empty() : Optional.of(new Outage(downNanos, noResponse()));
+        return connection.isUp() ? Optional.empty() : Optional.of(new Outage(downNanos, noResponse()));
     }
 
     private String noResponse() {
@@ -248,38 +234,34 @@ final class ReconnectingSocket {
             request.fail(refused);
             return;
         }
-        connection.ifPresent(current -> move.admitted(request, current));
-        if (isUp()) {
+        move.admitted(request);
+        if (connection.isUp()) {
             sendBacklog();
         } else {
             // A call that can never be sent fails now, and not when there is a socket.
             Optional<String> unused = messageOrRefuse(id, request, ticker.nanoTime());
             if (request.acquires() || request.renews() || request.isForCounter()) {
-                connection.ifPresent(down -> down.reconnectSoon(ticker.nanoTime()));
+                connection.reconnectSoon(ticker.nanoTime());
             }
         }
-    }
-
-    private boolean isUp() {
-        return connection.filter(Connection::isUp).isPresent();
     }
 
     /** Sends as many calls as the window has room for. */
     private void sendBacklog() {
         move.moveIfDrained();
         // A refused caller may run at once, and a write may end the socket.
-        while (isUp() && !move.holdsBackNextCall() && !awaitsWelcome()) {
+        while (connection.isUp() && !move.holdsBackNextCall() && !awaitsWelcome()) {
             Optional<Map.Entry<Long, Request>> next = calls.takeNext();
             if (next.isEmpty()) {
                 break;
             }
             send(next.get().getKey(), next.get().getValue());
         }
-        if (isUp() && calls.takePing()) {
-            connection.ifPresent(open -> open.send(PING));
+        if (connection.isUp() && calls.takePing()) {
+            connection.send(PING);
         }
         if (!calls.holdsBackRetries() && !awaitsWelcome()) {
-            connection.ifPresent(Connection::retriesSent);
+            connection.retriesSent();
         }
     }
 
@@ -294,12 +276,12 @@ final class ReconnectingSocket {
             calls.remove(id).ifPresent(this::giveUp);
             return;
         }
-        if (request.renews() && !announced().takesTimeouts()) {
+        if (request.renews() && !connection.announced().takesTimeouts()) {
             request.dropTimeout();
         }
         messageOrRefuse(id, request, now).ifPresent(message -> {
             request.sent(now);
-            connection.ifPresent(open -> open.send(message));
+            connection.send(message);
         });
     }
 
@@ -307,7 +289,7 @@ final class ReconnectingSocket {
     private Optional<String> messageOrRefuse(long id, Request request, long nowNanos) {
         String message;
         try {
-            message = request.message(id, nowNanos, announced().holdingBytes());
+            message = request.message(id, nowNanos, connection.announced().holdingBytes());
         } catch (EncodeException noJson) {
             // If this exception propagated, the calls behind this one would not be sent.
             calls.remove(id).ifPresent(call -> call.fail(BadRequests.because("args", "not JSON", "JSON values")));
@@ -337,7 +319,7 @@ final class ReconnectingSocket {
     private final class ConnectionEvents implements Connection.User, ServerMessage.Cases<Boolean> {
         @Override
         public void up() {
-            member = connection.flatMap(Connection::member);
+            member = connection.member();
             states.enter(ClientState.CONNECTED, Optional.empty());
             calls.startOver();
             if (opened.future().isComplete()) {
@@ -348,7 +330,7 @@ final class ReconnectingSocket {
             sendBacklog();
             watcher.startAgain();
             opened.tryComplete();
-            if (!expectsWelcome || announced().hasWelcome()) {
+            if (!expectsWelcome || connection.announced().hasWelcome()) {
                 notifyReconnect();
             }
         }
@@ -367,6 +349,7 @@ final class ReconnectingSocket {
 
         @Override
         public void down(CloseReason closeReason) {
+            move.endSearch();
             member = Optional.empty();
             downNanos = ticker.nanoTime();
             listeners.disconnected();
@@ -407,10 +390,9 @@ final class ReconnectingSocket {
                 boolean unavailable = message.match(this);
                 // A member that is joining refuses at once. So the client leaves it only between
                 // changes of counters, which the next member can then take.
-                connection
-                        .filter(current ->
-                                !unavailable || announced().hasWelcome() || !calls.anyCounterChangeInFlight())
-                        .ifPresent(current -> current.onResponse(unavailable));
+                if (!unavailable || connection.announced().hasWelcome() || !calls.anyCounterChangeInFlight()) {
+                    connection.onResponse(unavailable);
+                }
             }
             sendBacklog();
         }
@@ -447,7 +429,7 @@ final class ReconnectingSocket {
 
         /** What one type lacks is no reason to leave a member. One without a health check does not mark a lost quorum either. */
         private boolean concernsOnlyEntities(JsonObject details) {
-            return announced().offers(Op.CLUSTER_HEALTH.label())
+            return connection.announced().offers(Op.CLUSTER_HEALTH.label())
                     ? details.containsKey(EntityArgs.DELIVERED) && !details.containsKey(LockFailures.NO_QUORUM)
                     : details.containsKey(EntityArgs.LOAD_FAILED);
         }
@@ -461,7 +443,7 @@ final class ReconnectingSocket {
     }
 
     private void notifyReconnect() {
-        if (reconnectedNanos.isPresent() && isUp()) {
+        if (reconnectedNanos.isPresent() && connection.isUp()) {
             reconnectedNanos = Optional.empty();
             sendBacklog();
             listeners.reconnected();
@@ -474,12 +456,11 @@ final class ReconnectingSocket {
                 .isPresent()) {
             notifyReconnect();
         }
-        connection.ifPresent(current -> {
-            current.tick(nowNanos);
-            if (current.isUp()) {
-                current.checkResponses(calls, nowNanos);
-            }
-        });
+        move.tick(nowNanos);
+        connection.tick(nowNanos);
+        if (connection.isUp()) {
+            connection.checkResponses(calls, nowNanos);
+        }
         calls.removeOverAt(nowNanos).forEach(this::giveUp);
         // Sent later, they would have effects that nobody wants any more.
         outage().ifPresent(outage -> calls.removeWaitsOverAt(outage, nowNanos).forEach(this::giveUp));
@@ -507,7 +488,7 @@ final class ReconnectingSocket {
 
     private String lastCloseReason() {
         return connection
-                .flatMap(Connection::lastCloseReason)
+                .lastCloseReason()
                 .map(closeReason -> "; last failure: " + closeReason)
                 .orElse("");
     }
@@ -531,7 +512,8 @@ final class ReconnectingSocket {
         watcher.close();
         abandoned.close();
         calls.removeIf(call -> true).forEach(call -> call.fail(failure));
-        connection.map(Connection::close).orElseGet(Future::succeededFuture).onComplete(done -> {
+        move.endSearch();
+        connection.close().onComplete(done -> {
             opened.tryFail(failure);
             if (failure.code() == ErrorCode.UNAVAILABLE) {
                 closed.tryComplete();

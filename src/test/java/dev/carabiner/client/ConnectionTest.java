@@ -47,15 +47,9 @@ final class ConnectionTest {
                 options.addresses().stream().map(Address::parse).toList(), () -> 0L);
         context = vertx.getOrCreateContext();
         loop = task -> context.runOnContext(now -> task.run());
-        connection = CompletableFuture.supplyAsync(
-                        () -> new Connection(
-                                new LinkLoop(vertx, context, time, time),
-                                options,
-                                credentials,
-                                rotation,
-                                new AwaitingUser()),
-                        loop)
-                .join();
+        connection = new Connection(
+                new LinkLoop(vertx, context, time, time), options, credentials, rotation, new AwaitingUser());
+        onContext(connection::open);
         TestCluster.await(up.future());
     }
 
@@ -140,8 +134,8 @@ final class ConnectionTest {
                 ended.set(true);
             }
         };
-        onContext(() -> connection =
-                new Connection(new LinkLoop(vertx, context, time, time), options, credentials, rotation, user));
+        connection = new Connection(new LinkLoop(vertx, context, time, time), options, credentials, rotation, user);
+        onContext(connection::open);
 
         TestCluster.awaitUntil("the end, or five minutes of tries", () -> {
             onContext(() -> time.passMillis(30_000));
