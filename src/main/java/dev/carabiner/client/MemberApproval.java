@@ -26,6 +26,11 @@ final class MemberApproval {
         return embedder.isEmpty() && discovery.isGiven(member);
     }
 
+    /** Whether a refused handshake is about the credential. A discovered address may belong to anyone, or reject the name. */
+    boolean believesRefusalOf(Address member) {
+        return discovery.isGiven(member);
+    }
+
     /** Whether the client trusts each member that it can meet, and so can do without welcomes. */
     boolean trustsAll() {
         return embedder.isEmpty() && !discovering;

@@ -316,7 +316,7 @@ final class ReconnectingSocket {
     }
 
     /** Handles the events of the connection. */
-    private final class ConnectionEvents implements Connection.User, ServerMessage.Cases<Boolean> {
+    private final class ConnectionEvents implements ConnectionListener, ServerMessage.Cases<Boolean> {
         @Override
         public void up() {
             member = connection.member();
@@ -458,9 +458,7 @@ final class ReconnectingSocket {
         }
         move.tick(nowNanos);
         connection.tick(nowNanos);
-        if (connection.isUp()) {
-            connection.checkResponses(calls, nowNanos);
-        }
+        connection.checkResponses(calls, nowNanos);
         calls.removeOverAt(nowNanos).forEach(this::giveUp);
         // Sent later, they would have effects that nobody wants any more.
         outage().ifPresent(outage -> calls.removeWaitsOverAt(outage, nowNanos).forEach(this::giveUp));

@@ -128,7 +128,7 @@ final class ConnectionTest {
             context.put(ClientOwner.class, new ApprovingOwner());
         }
         AtomicBoolean ended = new AtomicBoolean();
-        Connection.User user = new AwaitingUser() {
+        ConnectionListener user = new AwaitingUser() {
             @Override
             public void refused(OperationFailure refusal) {
                 ended.set(true);
@@ -145,7 +145,7 @@ final class ConnectionTest {
         assertThat(ended.get()).isEqualTo(!embedded && !neverGivesUp);
     }
 
-    private class AwaitingUser implements Connection.User {
+    private class AwaitingUser implements ConnectionListener {
         @Override
         public void up() {
             up.tryComplete();
