@@ -3,44 +3,33 @@ package dev.carabiner.client;
 import java.util.OptionalLong;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
-import dev.carabiner.internal.base.text.OwnJson;
 import dev.carabiner.internal.holder.lease.Outage;
 import dev.carabiner.internal.ports.Ticker;
-import dev.carabiner.internal.protocol.BadRequests;
-import dev.carabiner.internal.protocol.EntityArgs;
 import dev.carabiner.internal.protocol.LeavingEvent;
 import dev.carabiner.internal.protocol.LockFailures;
-import dev.carabiner.internal.protocol.Op;
-import dev.carabiner.internal.protocol.RequestFrame;
 import dev.carabiner.internal.vertx.CallerPromise;
 import dev.carabiner.internal.vertx.Contexts;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.EncodeException;
 import io.vertx.core.json.JsonObject;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
-/** Sends calls over a connection, and retries the pending ones over each new socket. */
-final class ReconnectingSocket {
+/**
+ * The link of a client, from its opening to its end. It takes calls from any thread, and has the pending
+ * ones sent again over each new socket of its connection.
+ */
+final class ReconnectingSocket implements CallSender.Link {
     private static final System.Logger LOG = System.getLogger(ReconnectingSocket.class.getName());
     private static final long TICK_INTERVAL_MILLIS = 200;
 
     /** How long renewals wait for a new socket's {@code welcome}, which may allow them in bulk. */
     private static final Duration WELCOME_TIMEOUT = Duration.ofSeconds(1);
-
-    /** The id of the ping of {@link SendWindow}. The ids of calls begin at 1. */
-    private static final long PING_ID = 0;
-
-    private static final String PING =
-            OwnJson.text(new JsonObject().put("id", PING_ID).put("op", RequestFrame.PING));
 
     private final Vertx vertx;
     private final Context context;
@@ -54,9 +43,9 @@ final class ReconnectingSocket {
     // Owned by the context of the link.
     private final Calls calls;
     private final Watcher watcher;
-    private final OwnerMove move;
+    private final CallSender sender;
+    private final Responses responses;
     private final ConnectTimeout connectTimeout;
-    private final AbandonedAcquires abandoned;
     private final Connection connection;
     private Optional<OperationFailure> over = Optional.empty();
 
@@ -96,12 +85,15 @@ final class ReconnectingSocket {
         this.connectTimeout = new ConnectTimeout(options);
         this.calls = new Calls(options.inFlight());
         this.connection = new Connection(loop, options, credentials, rotation, new ConnectionEvents());
-        this.move = new OwnerMove(loop, connection, calls, this::sendBacklog);
+        this.sender = new CallSender(loop, options.frame(), calls, connection, this);
         this.watcher = new Watcher(
                 vertx,
-                (op, args, outcome) -> admit(new Request(op, args, ticker.nanoTime(), outcome), false),
+                (op, args, outcome) -> sender.addUnbounded(new Request(op, args, ticker.nanoTime(), outcome)),
                 listeners::dispatch);
-        this.abandoned = new AbandonedAcquires(ticker, loop.timers(), request -> admit(request, false));
+        this.responses = new Responses(ticker, calls, connection, sender.abandoned(), (event, data) -> {
+            watcher.onEvent(event, data);
+            listeners.dispatch(event, data);
+        });
     }
 
     /**
@@ -163,14 +155,21 @@ final class ReconnectingSocket {
      * {@code onClose}, only on a lease's latest socket. So a move must renew all leases.
      */
     void moveOnlyIf(BooleanSupplier condition) {
-        move.onlyIf(condition);
+        sender.move().onlyIf(condition);
     }
 
-    Optional<Outage> outage() {
+    @Override
+    public Optional<OperationFailure> over() {
+        return over;
+    }
+
+    @Override
+    public Optional<Outage> outage() {
         return connection.isUp() ? Optional.empty() : Optional.of(new Outage(downNanos, noResponse()));
     }
 
-    private String noResponse() {
+    @Override
+    public String noResponse() {
         return states.current() == ClientState.UNAUTHENTICATED
                 ? "a member has refused the credential: " + states.reason()
                 : "no member responded in time" + lastCloseReason();
@@ -200,9 +199,9 @@ final class ReconnectingSocket {
             Request.Outcome outcome = watcher.following(op, own, polling, new CallerOutcome(response));
             Request request = new Request(op, own, now, outcome);
             if (polling == Watcher.Polling.BY_WATCHER) {
-                request.markDirect();
+                request.markDirect(); // Only the holder polls by itself.
             }
-            admit(request, true);
+            sender.add(request);
         });
     }
 
@@ -218,105 +217,14 @@ final class ReconnectingSocket {
         }
     }
 
-    private static OperationFailure unavailable(String message) {
-        return new OperationFailure(ErrorCode.UNAVAILABLE, message);
-    }
-
-    private void admit(Request request, boolean bounded) {
-        if (over.isPresent()) {
-            request.fail(over.get());
-            return;
-        }
-        long id;
-        try {
-            id = bounded ? calls.add(request) : calls.addUnbounded(request);
-        } catch (OperationFailure refused) {
-            request.fail(refused);
-            return;
-        }
-        move.admitted(request);
-        if (connection.isUp()) {
-            sendBacklog();
-        } else {
-            // A call that can never be sent fails now, and not when there is a socket.
-            Optional<String> unused = messageOrRefuse(id, request, ticker.nanoTime());
-            if (request.acquires() || request.renews() || request.isForCounter()) {
-                connection.reconnectSoon(ticker.nanoTime());
-            }
-        }
-    }
-
-    /** Sends as many calls as the window has room for. */
-    private void sendBacklog() {
-        move.moveIfDrained();
-        // A refused caller may run at once, and a write may end the socket.
-        while (connection.isUp() && !move.holdsBackNextCall() && !awaitsWelcome()) {
-            Optional<Map.Entry<Long, Request>> next = calls.takeNext();
-            if (next.isEmpty()) {
-                break;
-            }
-            send(next.get().getKey(), next.get().getValue());
-        }
-        if (connection.isUp() && calls.takePing()) {
-            connection.send(PING);
-        }
-        if (!calls.holdsBackRetries() && !awaitsWelcome()) {
-            connection.retriesSent();
-        }
-    }
-
     /** Renewals go first, and only the {@code welcome} says whether they may keep their timeouts. */
-    private boolean awaitsWelcome() {
+    @Override
+    public boolean awaitsWelcome() {
         return expectsWelcome && reconnectedNanos.isPresent() && calls.hasRenewals();
     }
 
-    private void send(long id, Request request) {
-        long now = ticker.nanoTime();
-        if (request.isTooLateToSendAt(now)) {
-            calls.remove(id).ifPresent(this::giveUp);
-            return;
-        }
-        if (request.renews() && !connection.announced().takesTimeouts()) {
-            request.dropTimeout();
-        }
-        messageOrRefuse(id, request, now).ifPresent(message -> {
-            request.sent(now);
-            connection.send(message);
-        });
-    }
-
-    /** The message of a call; empty if it has none that a member would take, and has failed. */
-    private Optional<String> messageOrRefuse(long id, Request request, long nowNanos) {
-        String message;
-        try {
-            message = request.message(id, nowNanos, connection.announced().holdingBytes());
-        } catch (EncodeException noJson) {
-            // If this exception propagated, the calls behind this one would not be sent.
-            calls.remove(id).ifPresent(call -> call.fail(BadRequests.because("args", "not JSON", "JSON values")));
-            return Optional.empty();
-        }
-        if (isTooLong(message)) {
-            calls.remove(id).ifPresent(this::refuseAsTooLong);
-            return Optional.empty();
-        }
-        return Optional.of(message);
-    }
-
-    private boolean isTooLong(String message) {
-        // A UTF-16 unit takes at most three bytes, so most messages need no exact count.
-        return message.length() > options.frame() / 3
-                && message.getBytes(StandardCharsets.UTF_8).length > options.frame();
-    }
-
-    private void refuseAsTooLong(Request request) {
-        request.fail(new OperationFailure(
-                ErrorCode.TOO_LARGE,
-                "args: a request of " + request.length() + " characters (expected: at most " + options.frame()
-                        + " bytes, and no more than the member accepts)"));
-    }
-
     /** Handles the events of the connection. */
-    private final class ConnectionEvents implements ConnectionListener, ServerMessage.Cases<Boolean> {
+    private final class ConnectionEvents implements ConnectionListener {
         @Override
         public void up() {
             member = connection.member();
@@ -327,7 +235,7 @@ final class ReconnectingSocket {
             } else {
                 calls.onFirstConnection(ticker.nanoTime());
             }
-            sendBacklog();
+            sender.sendBacklog();
             watcher.startAgain();
             opened.tryComplete();
             if (!expectsWelcome || connection.announced().hasWelcome()) {
@@ -343,23 +251,16 @@ final class ReconnectingSocket {
 
         @Override
         public MemberSocket.Listener leaving(LeavingEvent event) {
-            return new DrainingSocket(
-                    ticker, calls, calls.drain(Set.copyOf(event.begun())), ReconnectingSocket.this::sendBacklog);
+            return new DrainingSocket(ticker, calls, calls.drain(Set.copyOf(event.begun())), sender::sendBacklog);
         }
 
         @Override
         public void down(CloseReason closeReason) {
-            move.endSearch();
+            sender.move().endSearch();
             member = Optional.empty();
             downNanos = ticker.nanoTime();
             listeners.disconnected();
-            calls.removeUnrepeatable()
-                    .forEach(call ->
-                            call.fail(unavailable(call.op() + " may or may not have been executed: " + closeReason)));
-            if (closeReason.isTooBig()) {
-                // One call was too long, probably the longest. It would end the next socket too.
-                calls.removeLongest().ifPresent(ReconnectingSocket.this::refuseAsTooLong);
-            }
+            sender.onDown(closeReason);
         }
 
         @Override
@@ -378,74 +279,26 @@ final class ReconnectingSocket {
         @Override
         public void threw(Throwable cause) {
             if (!opened.future().isComplete() && !options.connecting().isZero()) {
-                finish(unavailable("connecting has failed: " + cause));
+                finish(LockFailures.unavailable("connecting has failed: " + cause));
             }
         }
 
         @Override
         public void onMessage(ServerMessage message) {
-            if (message.respondsTo(PING_ID)) {
-                calls.onPingResponse(); // A member responds to it even if it can do nothing else.
-            } else {
-                boolean unavailable = message.match(this);
-                // A member that is joining refuses at once. So the client leaves it only between
-                // changes of counters, which the next member can then take.
-                if (!unavailable || connection.announced().hasWelcome() || !calls.anyCounterChangeInFlight()) {
-                    connection.onResponse(unavailable);
-                }
-            }
-            sendBacklog();
+            responses.onMessage(message);
+            sender.sendBacklog();
         }
 
-        /** A holder counts from its call, so it does not matter which member has renewed the lease. */
         @Override
         public void onLateResult(ServerMessage.Result message) {
-            calls.removeRenewal(message.id(), ticker.nanoTime())
-                    .ifPresentOrElse(
-                            call -> call.succeed(message.result()), () -> abandoned.onLateResult(message.result()));
-        }
-
-        @Override
-        public Boolean result(ServerMessage.Result message) {
-            calls.removeServed(message.id(), ticker.nanoTime())
-                    .ifPresentOrElse(
-                            call -> call.succeed(message.result()), () -> abandoned.onLateResult(message.result()));
-            return false;
-        }
-
-        @Override
-        public Boolean failure(ServerMessage.Failure message) {
-            Optional<Request> refused =
-                    message.id().flatMap(id -> calls.removeRefused(id, message.failure(), ticker.nanoTime()));
-            refused.ifPresent(call -> call.refuse(message.failure()));
-            if (message.failure().code() == ErrorCode.INTERNAL) {
-                // A member that is cut off responds so to a change, and must not seem healthy for it.
-                return refused.filter(Request::changesCounter).isPresent();
-            }
-            return message.failure().code() == ErrorCode.UNAVAILABLE
-                    && !LockFailures.isFormatTooOld(message.failure())
-                    && !concernsOnlyEntities(message.failure().details());
-        }
-
-        /** What one type lacks is no reason to leave a member. One without a health check does not mark a lost quorum either. */
-        private boolean concernsOnlyEntities(JsonObject details) {
-            return connection.announced().offers(Op.CLUSTER_HEALTH.label())
-                    ? details.containsKey(EntityArgs.DELIVERED) && !details.containsKey(LockFailures.NO_QUORUM)
-                    : details.containsKey(EntityArgs.LOAD_FAILED);
-        }
-
-        @Override
-        public Boolean event(ServerMessage.Event message) {
-            watcher.onEvent(message.name(), message.data());
-            listeners.dispatch(message.name(), message.data());
-            return false;
+            responses.onLateResult(message);
         }
     }
 
     private void notifyReconnect() {
         if (reconnectedNanos.isPresent() && connection.isUp()) {
             reconnectedNanos = Optional.empty();
-            sendBacklog();
+            sender.sendBacklog();
             listeners.reconnected();
         }
     }
@@ -456,23 +309,13 @@ final class ReconnectingSocket {
                 .isPresent()) {
             notifyReconnect();
         }
-        move.tick(nowNanos);
+        sender.move().tick(nowNanos);
         connection.tick(nowNanos);
         connection.checkResponses(calls, nowNanos);
-        calls.removeOverAt(nowNanos).forEach(this::giveUp);
-        // Sent later, they would have effects that nobody wants any more.
-        outage().ifPresent(outage -> calls.removeWaitsOverAt(outage, nowNanos).forEach(this::giveUp));
-        calls.removeUnservedAt(nowNanos).forEach(this::giveUp);
-        calls.resumeAt(nowNanos);
-        sendBacklog(); // Messages may have waited for one that was given up.
+        sender.tick(nowNanos);
         if (!opened.future().isComplete()) {
             connectTimeout.tick(nowNanos).ifPresent(this::onConnectTimeout);
         }
-    }
-
-    private void giveUp(Request call) {
-        call.fail(unavailable(noResponse()));
-        call.cancelArgs().ifPresent(abandoned::cancel);
     }
 
     private void onConnectTimeout(String what) {
@@ -480,7 +323,7 @@ final class ReconnectingSocket {
         if (options.connecting().isZero()) {
             LOG.log(System.Logger.Level.WARNING, "{0}; the client keeps trying", why);
         } else {
-            finish(unavailable(why));
+            finish(LockFailures.unavailable(why));
         }
     }
 
@@ -495,7 +338,7 @@ final class ReconnectingSocket {
      * Closes the link for good. Pending calls fail, members cancel the waits, and leases remain.
      */
     Future<Void> close() {
-        Contexts.run(context, () -> finish(unavailable("this client is closed")), closed::tryComplete);
+        Contexts.run(context, () -> finish(LockFailures.unavailable("this client is closed")), closed::tryComplete);
         return closed.future().otherwiseEmpty();
     }
 
@@ -508,9 +351,7 @@ final class ReconnectingSocket {
         member = Optional.empty();
         vertx.cancelTimer(tickTimer);
         watcher.close();
-        abandoned.close();
-        calls.removeIf(call -> true).forEach(call -> call.fail(failure));
-        move.endSearch();
+        sender.close(failure);
         connection.close().onComplete(done -> {
             opened.tryFail(failure);
             if (failure.code() == ErrorCode.UNAVAILABLE) {

@@ -6,9 +6,10 @@
  * {@code holder.lease}, {@code vertx} and {@code protocol}. It knows nothing of how members work.
  *
  * <p>Entry class: {@link CarabinerClient}, which {@link BlockingClient} and {@link AsyncClient} run
- * on a Vert.x of their own. {@link ReconnectingSocket} keeps the calls,
- * {@link Connection} the current socket, {@link AddressRotation} the order in which the client
- * tries the members, {@link SendWindow} the order and pace of sending, and {@link Watcher} the
+ * on a Vert.x of their own. {@link ReconnectingSocket} joins the calls to the connection.
+ * {@link Calls} keeps them, {@link CallSender} sends them in the order of {@link SendWindow}, and
+ * {@link Responses} ends them. {@link Dialer} opens sockets in the order of {@link AddressRotation},
+ * and {@link Connection} uses one that {@link MemberApproval} allows. {@link Watcher} keeps the
  * watched topics. One event-loop context owns all state; it belongs to no verticle.
  *
  * <p>Invariants:

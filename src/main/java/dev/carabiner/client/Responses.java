@@ -1,0 +1,90 @@
+package dev.carabiner.client;
+
+import dev.carabiner.ErrorCode;
+import dev.carabiner.internal.ports.Ticker;
+import dev.carabiner.internal.protocol.EntityArgs;
+import dev.carabiner.internal.protocol.LockFailures;
+import dev.carabiner.internal.protocol.Op;
+import io.vertx.core.json.JsonObject;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
+/**
+ * Passes a member's messages on to their calls and listeners, and tells the connection which of them count
+ * against the member. Each case returns whether it does. Owned by the context of the link.
+ */
+final class Responses implements ServerMessage.Cases<Boolean> {
+    private final Ticker ticker;
+    private final Calls calls;
+    private final Connection connection;
+    private final AbandonedAcquires abandoned;
+    private final BiConsumer<String, JsonObject> events;
+
+    Responses(
+            Ticker ticker,
+            Calls calls,
+            Connection connection,
+            AbandonedAcquires abandoned,
+            BiConsumer<String, JsonObject> events) {
+        this.ticker = ticker;
+        this.calls = calls;
+        this.connection = connection;
+        this.abandoned = abandoned;
+        this.events = events;
+    }
+
+    void onMessage(ServerMessage message) {
+        if (message.respondsTo(CallSender.PING_ID)) {
+            calls.onPingResponse(); // A member responds to it even if it can do nothing else.
+        } else {
+            boolean unavailable = message.match(this);
+            // A member that is joining refuses at once. So the client leaves it only between
+            // changes of counters, which the next member can then take.
+            if (!unavailable || connection.announced().hasWelcome() || !calls.anyCounterChangeInFlight()) {
+                connection.onResponse(unavailable);
+            }
+        }
+    }
+
+    /** A holder counts from its call, so it does not matter which member has renewed the lease. */
+    void onLateResult(ServerMessage.Result message) {
+        calls.removeRenewal(message.id(), ticker.nanoTime())
+                .ifPresentOrElse(
+                        call -> call.succeed(message.result()), () -> abandoned.onLateResult(message.result()));
+    }
+
+    @Override
+    public Boolean result(ServerMessage.Result message) {
+        calls.removeServed(message.id(), ticker.nanoTime())
+                .ifPresentOrElse(
+                        call -> call.succeed(message.result()), () -> abandoned.onLateResult(message.result()));
+        return false;
+    }
+
+    @Override
+    public Boolean failure(ServerMessage.Failure message) {
+        Optional<Request> refused =
+                message.id().flatMap(id -> calls.removeRefused(id, message.failure(), ticker.nanoTime()));
+        refused.ifPresent(call -> call.refuse(message.failure()));
+        if (message.failure().code() == ErrorCode.INTERNAL) {
+            // A member that is cut off responds so to a change, and must not seem healthy for it.
+            return refused.filter(Request::changesCounter).isPresent();
+        }
+        return message.failure().code() == ErrorCode.UNAVAILABLE
+                && !LockFailures.isFormatTooOld(message.failure())
+                && !concernsOnlyEntities(message.failure().details());
+    }
+
+    /** What one type lacks is no reason to leave a member. One without a health check does not mark a lost quorum either. */
+    private boolean concernsOnlyEntities(JsonObject details) {
+        return connection.announced().offers(Op.CLUSTER_HEALTH.label())
+                ? details.containsKey(EntityArgs.DELIVERED) && !details.containsKey(LockFailures.NO_QUORUM)
+                : details.containsKey(EntityArgs.LOAD_FAILED);
+    }
+
+    @Override
+    public Boolean event(ServerMessage.Event message) {
+        events.accept(message.name(), message.data());
+        return false;
+    }
+}
