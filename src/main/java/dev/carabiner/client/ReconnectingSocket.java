@@ -5,6 +5,7 @@ import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.holder.lease.Outage;
 import dev.carabiner.internal.ports.Ticker;
+import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.protocol.LeavingEvent;
 import dev.carabiner.internal.protocol.LockFailures;
 import dev.carabiner.internal.vertx.CallerPromise;
@@ -26,7 +27,7 @@ import java.util.random.RandomGenerator;
  */
 final class ReconnectingSocket implements CallSender.Link {
     private static final System.Logger LOG = System.getLogger(ReconnectingSocket.class.getName());
-    private static final long TICK_INTERVAL_MILLIS = 200;
+    private static final Duration TICK_INTERVAL = Duration.ofMillis(200);
 
     /** How long renewals wait for a new socket's {@code welcome}, which may allow them in bulk. */
     private static final Duration WELCOME_TIMEOUT = Duration.ofSeconds(1);
@@ -34,6 +35,7 @@ final class ReconnectingSocket implements CallSender.Link {
     private final Vertx vertx;
     private final Context context;
     private final Ticker ticker;
+    private final Timers timers;
     private final ClientOptions options;
     private final LinkListeners listeners;
     private final Promise<Void> opened = Promise.promise();
@@ -57,7 +59,7 @@ final class ReconnectingSocket implements CallSender.Link {
     /** When a new socket opened, until the reconnect listeners have been notified. */
     private Optional<Long> reconnectedNanos = Optional.empty();
 
-    private long tickTimer;
+    private Optional<Timers.Timer> tickTimer = Optional.empty();
 
     /** Written on the context of the link, read from any thread. */
     private volatile Optional<Address> member = Optional.empty();
@@ -80,6 +82,7 @@ final class ReconnectingSocket implements CallSender.Link {
         this.vertx = loop.vertx();
         this.context = loop.context();
         this.ticker = loop.ticker();
+        this.timers = loop.timers();
         this.options = options;
         this.listeners = new LinkListeners(context);
         this.connectTimeout = new ConnectTimeout(options);
@@ -105,7 +108,7 @@ final class ReconnectingSocket implements CallSender.Link {
             if (over.isEmpty()) {
                 downNanos = ticker.nanoTime();
                 connectTimeout.start(downNanos);
-                tickTimer = vertx.setPeriodic(TICK_INTERVAL_MILLIS, tick -> tick(ticker.nanoTime()));
+                scheduleTick();
                 connection.open();
             }
         });
@@ -303,7 +306,12 @@ final class ReconnectingSocket implements CallSender.Link {
         }
     }
 
+    private void scheduleTick() {
+        tickTimer = Optional.of(timers.after(TICK_INTERVAL, () -> tick(ticker.nanoTime())));
+    }
+
     private void tick(long nowNanos) {
+        scheduleTick(); // First, so that the end of the link can cancel it, and an exception cannot.
         if (reconnectedNanos
                 .filter(since -> nowNanos - since > WELCOME_TIMEOUT.toNanos())
                 .isPresent()) {
@@ -349,7 +357,7 @@ final class ReconnectingSocket implements CallSender.Link {
         over = Optional.of(failure);
         states.enter(ClientState.CLOSED, over);
         member = Optional.empty();
-        vertx.cancelTimer(tickTimer);
+        tickTimer.ifPresent(Timers.Timer::cancel);
         watcher.close();
         sender.close(failure);
         connection.close().onComplete(done -> {
