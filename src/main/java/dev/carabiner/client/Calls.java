@@ -1,5 +1,6 @@
 package dev.carabiner.client;
 
+import dev.carabiner.internal.protocol.ServedRequests;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.holder.lease.Outage;
@@ -20,11 +21,8 @@ import java.util.function.Predicate;
 
 /** The pending calls, oldest first. Pure; owned by the context of the link. */
 final class Calls {
-    /**
-     * How long an acquire outlasts its wait while no call for a lease is served. That leaves time for
-     * the failover from a stuck member at 4 s. Checked every 200 ms, it keeps the promise of 5 s.
-     */
-    static final Duration UNSERVED_TIMEOUT = Duration.ofMillis(4_700);
+    /** It is checked only at each tick, which is half a tick late on average. */
+    static final Duration UNSERVED_TIMEOUT = ServedRequests.TIMEOUT.minusMillis(100);
 
     private final int limit;
     private final int waitLimit;
@@ -45,10 +43,10 @@ final class Calls {
     private long lastId;
 
     /** When a member last granted, renewed or released a lease. */
-    private OptionalLong servedNanos = OptionalLong.empty();
+    private OptionalLong succeededNanos = OptionalLong.empty();
 
-    /** When the lock service last decided a call, also by a refusal; at first, when the client connected. */
-    private OptionalLong decidedNanos = OptionalLong.empty();
+    /** When the last of the {@link ServedRequests} ended; at first, when the client connected. */
+    private OptionalLong servedNanos = OptionalLong.empty();
 
     private record WaitEnd(long nanos, long id) implements Comparable<WaitEnd> {
         @Override
@@ -167,8 +165,8 @@ final class Calls {
         if (call == null) {
             return Optional.empty();
         }
-        if (call.isServedBy(refusal.code())) {
-            decidedNanos = OptionalLong.of(nowNanos);
+        if (ServedRequests.includes(call.op(), refusal)) {
+            servedNanos = OptionalLong.of(nowNanos);
         }
         Optional<Duration> pause = call.pauseAfter(refusal, nowNanos);
         if (pause.isEmpty()) {
@@ -244,7 +242,7 @@ final class Calls {
 
     /** Removes and returns the user's own acquires that have outlasted {@link #UNSERVED_TIMEOUT}. */
     List<Request> removeUnservedAt(long nowNanos) {
-        if (nowNanos - decidedNanos.orElse(nowNanos) <= UNSERVED_TIMEOUT.toNanos()) {
+        if (nowNanos - servedNanos.orElse(nowNanos) <= UNSERVED_TIMEOUT.toNanos()) {
             return List.of();
         }
         List<Long> over = byWaitEnd.entrySet().stream()
@@ -255,12 +253,12 @@ final class Calls {
         return over.stream().flatMap(id -> remove(id).stream()).toList();
     }
 
-    OptionalLong decidedNanos() {
-        return decidedNanos;
+    OptionalLong servedNanos() {
+        return servedNanos;
     }
 
     void onFirstConnection(long nowNanos) {
-        decidedNanos = OptionalLong.of(nowNanos);
+        servedNanos = OptionalLong.of(nowNanos);
     }
 
     /** Removes a call that has succeeded on the abandoned socket, but only if it is a renewal. */
@@ -268,7 +266,7 @@ final class Calls {
         if (!renewals.containsKey(id)) {
             return Optional.empty();
         }
-        decidedNanos = OptionalLong.of(nowNanos);
+        servedNanos = OptionalLong.of(nowNanos);
         return remove(id);
     }
 
@@ -276,10 +274,10 @@ final class Calls {
     Optional<Request> removeServed(long id, long nowNanos) {
         Optional<Request> served = remove(id);
         if (served.filter(call -> call.acquires() || call.isUrgent()).isPresent()) {
-            servedNanos = OptionalLong.of(nowNanos);
+            succeededNanos = OptionalLong.of(nowNanos);
         }
-        if (served.filter(Request::isForLease).isPresent()) {
-            decidedNanos = OptionalLong.of(nowNanos);
+        if (served.filter(call -> ServedRequests.includes(call.op(), null)).isPresent()) {
+            servedNanos = OptionalLong.of(nowNanos);
         }
         return served;
     }
@@ -291,7 +289,7 @@ final class Calls {
      * @param limit how late a response may be
      */
     boolean anyOverdueAt(long nowNanos, Duration limit) {
-        if (isBurst() && servedNanos.isPresent() && nowNanos - servedNanos.getAsLong() <= limit.toNanos()) {
+        if (isBurst() && succeededNanos.isPresent() && nowNanos - succeededNanos.getAsLong() <= limit.toNanos()) {
             return false;
         }
         return byWaitEnd.entrySet().stream()

@@ -141,7 +141,7 @@ final class ReconnectingSocket implements CallSender.Link {
 
     /** See {@link dev.carabiner.internal.holder.lease.LockLink#servedNanos}. */
     OptionalLong servedNanos() {
-        return calls.decidedNanos();
+        return calls.servedNanos();
     }
 
     /** Completes when the link is closed; fails if it cannot continue. */

@@ -116,18 +116,6 @@ final class Request {
         return direct && acquires();
     }
 
-    /** Whether this call is about a lease, so that its success shows that the lock service works. */
-    boolean isForLease() {
-        return acquires() || isUrgent() || cancels();
-    }
-
-    /** Whether this error is a decision of the lock service, which then works too. */
-    boolean isServedBy(ErrorCode error) {
-        return error == ErrorCode.LOST
-                ? isForLease()
-                : acquires() && (error == ErrorCode.HELD || error == ErrorCode.TIMEOUT);
-    }
-
     boolean isForEntity() {
         return op.equals(Op.ENTITY_REQUEST.label());
     }
