@@ -1,5 +1,6 @@
 /** When to leave a member whose socket still works. */
 
+import { AT_MOST_ONCE } from './draining.js';
 import { UNREAD_LIMIT } from './window.js';
 
 /** The feature of members that take a `timeout` for renewals, and let `cluster.health` pass their queues. */
@@ -15,9 +16,11 @@ const REFUSAL_LIMIT = 3;
 const PROBE_DELAY = 1_000;
 const PROBE_TIMEOUT = 3_000;
 const PROBE_INTERVAL = 500;
+/** How much later an at-most-once request counts as late. A failover leaves its outcome unknown. */
+const AT_MOST_ONCE_DELAY = 5_000;
 
 /**
- * A request without an answer, which another member could take.
+ * A request without an answer.
  *
  * @typedef {object} Unanswered
  * @property {string} op
@@ -134,7 +137,8 @@ export class FailoverPolicy {
    */
   #isLateBy(limit, { sent, pending }, now) {
     const worksThroughBurst = pending > UNREAD_LIMIT && now - this.#servedAt <= limit;
-    return !worksThroughBurst && sent.some(call => now - Math.max(call.sentAt, call.at + call.wait) > limit);
+    return !worksThroughBurst && sent.some(({ op, at, wait, sentAt }) =>
+      now - Math.max(sentAt, at + wait + (AT_MOST_ONCE.has(op) ? AT_MOST_ONCE_DELAY : 0)) > limit);
   }
 
   /** @param {number} now */

@@ -673,7 +673,8 @@ export class Link {
     const load = { sent: [], pending: 0 };
     this.#calls.forEach((call, id) => {
       load.pending += call.args?.leases?.length ?? 1;
-      if (now > call.at + call.wait && !this.#window.holdsBack(id) && (isRepeatable(call) || UPKEEP.has(call.op))) {
+      if (now > call.at + call.wait && !this.#window.holdsBack(id) && call.sentAt !== null && !call.drainsOver
+        && (isRepeatable(call) || UPKEEP.has(call.op) || AT_MOST_ONCE.has(call.op))) {
         load.sent.push(call);
       }
     });

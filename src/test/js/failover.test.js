@@ -82,6 +82,13 @@ for (const phase of [0, 1, 99, 250, 499]) {
   });
 }
 
+test('a client that only changes counters leaves a stuck member shortly before it gives a change up', async () => {
+  await connectTo({ 'counter.add': silent, 'cluster.health': silent });
+  watched(client.call('counter.add', { counter: 'c', delta: 1 }));
+
+  await movesBetween(9_000, 9_300);
+});
+
 test('a member is probed twice a second while a response is late', async () => {
   await connectTo({ 'lock.get': silent, 'cluster.health': healthy });
   const calledAt = time.millis;

@@ -142,11 +142,14 @@ def test_refusals_count_only_from_three_in_a_row():
         assert member.run(2) is None
 
 
-def test_request_that_cannot_be_repeated_is_never_late():
+@pytest.mark.parametrize(
+    ("op", "verdict"), [("counter.add", (9, "is not responding")), ("members.drain", None), ("lock.break", None)]
+)
+def test_request_that_cannot_be_repeated_is_late_only_shortly_before_its_end(op, verdict):
     member = Timeline(health=None)
-    member.send("counter.add")
+    member.send(op)
 
-    assert member.run() is None
+    assert member.run() == verdict
 
 
 @pytest.mark.parametrize(

@@ -31,8 +31,11 @@ _BURST_LIMIT = 200
 _RENEWALS = ("lock.renew", "lock.renewAll")
 _LEASE_OPS = ("lock.acquire", *_RENEWALS, "lock.release", "lock.downgrade")
 _COUNTER_CHANGES = ("counter.add", "counter.compareAndSet")
-# These are never late: a failover would only leave their outcome unknown (L2).
-_UNREPEATABLE_OPS = (*_COUNTER_CHANGES, "entity.request", "lock.break", "members.drain", "cluster.beginAnew")
+# How much later a request counts as late if a failover would leave its outcome unknown (L2).
+_LATENESS_DELAYS = {
+    **dict.fromkeys((*_COUNTER_CHANGES, "entity.request"), 5.0),
+    **dict.fromkeys(("lock.break", "members.drain", "cluster.beginAnew"), math.inf),
+}
 
 
 def seconds_in(args: Json, field: str) -> float:
@@ -72,7 +75,7 @@ class FailoverPolicy:
 
     def on_sent(self, request: int, op: str, args: Json, now: float) -> None:
         time = self._clock(now)
-        self._due_at[request] = math.inf if op in _UNREPEATABLE_OPS else time + seconds_in(args, "wait")
+        self._due_at[request] = time + seconds_in(args, "wait") + _LATENESS_DELAYS.get(op, 0)
         if op in _RENEWALS:
             timeout, leases = seconds_in(args, "timeout") or math.inf, args.get("leases")
             count = len(leases) if isinstance(leases, list) else 1

@@ -295,7 +295,8 @@ final class Calls {
         return byWaitEnd.entrySet().stream()
                 .takeWhile(call -> call.getValue().isLateAt(nowNanos, limit))
                 .anyMatch(call -> call.getValue().isOverdueAt(nowNanos, limit)
-                        && !window.holdsBack(call.getKey().id()));
+                        && !window.holdsBack(call.getKey().id())
+                        && !draining.contains(call.getKey().id(), call.getValue()));
     }
 
     /** Whether a failover would send much work again. */

@@ -40,6 +40,12 @@ final class Request {
     /** The same for a member that is merely slow, by its {@link HealthProbe}. */
     static final Duration SLOW_MEMBER_TIMEOUT = Duration.ofSeconds(8);
 
+    /**
+     * How much later an at-most-once call counts as late. A failover leaves its outcome unknown, so the
+     * client leaves a stuck member only shortly before it would give the call up.
+     */
+    private static final Duration AT_MOST_ONCE_DELAY = Duration.ofSeconds(5);
+
     private static final Set<String> KNOWN =
             Arrays.stream(Op.values()).map(Op::label).collect(Collectors.toUnmodifiableSet());
     /** 100 years fit into a long of nanoseconds, with room to compare. */
@@ -275,9 +281,9 @@ final class Request {
     /** Whether the member to which it was sent last should have responded by now. */
     boolean isOverdueAt(long nowNanos, Duration limit) {
         return sentNanos.isPresent()
-                && isRetryable()
+                && (isRetryable() || isAtMostOnce())
                 && nowNanos - sentNanos.get() > limit.toNanos()
-                && isLateAt(nowNanos, limit);
+                && isLateAt(nowNanos, isAtMostOnce() ? limit.plus(AT_MOST_ONCE_DELAY) : limit);
     }
 
     /** Whether the wait ended so long ago that this call may be overdue. */

@@ -51,6 +51,17 @@ final class FailoverPolicyTest {
                 .isEqualTo(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource({"counter.add, 8900, false", "counter.add, 9100, true", "members.drain, 9100, false"})
+    void isOverdue_atAStuckMember_countsAChangeOnlyShortlyBeforeItIsGivenUp(String op, long millis, boolean expected) {
+        long unused = calls.add(new Request(op, JsonObject.of("counter", "c"), 0, new IgnoredOutcome()));
+        calls.takeNext().orElseThrow().getValue().sent(0);
+        FailoverPolicy policy = new FailoverPolicy(() -> true);
+        boolean unusedProbe = policy.takeProbe(calls, nanos(6_050));
+
+        assertThat(policy.isOverdue(calls, nanos(millis))).isEqualTo(expected);
+    }
+
     private static long nanos(long millis) {
         return Duration.ofMillis(millis).toNanos();
     }
