@@ -1,9 +1,9 @@
 package dev.carabiner.client;
 
-import dev.carabiner.internal.protocol.ServedRequests;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.holder.lease.Outage;
+import dev.carabiner.internal.protocol.ServedRequests;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -117,7 +117,8 @@ public final class CarabinerClient {
         Context owner = vertx.getOrCreateContext();
         LinkLoop loop = LinkLoop.of(vertx);
         ReconnectingSocket link = new ReconnectingSocket(loop, options, credentials, new Random());
-        JsonLink json = new JsonLink(link::callForLocks, link::bulkBytes, link::welcome, link::outage, link::servedNanos);
+        JsonLink json =
+                new JsonLink(link::callForLocks, link::bulkBytes, link::welcome, link::outage, link::servedNanos);
         link.listeners().onDisconnect(json::disconnected);
         link.listeners().onEvent(json::onEvent);
         link.listeners().onReconnect(json::reconnected);

@@ -28,7 +28,8 @@ public final class SimClient {
                 options,
                 new Credentials(options, Optional.empty()),
                 new Random(scheduler.random().nextLong()));
-        this.link = new JsonLink(socket::callForLocks, socket::bulkBytes, socket::welcome, socket::outage, socket::servedNanos);
+        this.link = new JsonLink(
+                socket::callForLocks, socket::bulkBytes, socket::welcome, socket::outage, socket::servedNanos);
         socket.listeners()
                 .onDisconnect(
                         () -> scheduler.note(loop + " moves: " + socket.outage().orElseThrow()));

@@ -1,7 +1,5 @@
 package dev.carabiner.internal.operations;
 
-import dev.carabiner.internal.protocol.ServedRequests;
-import java.util.OptionalLong;
 import dev.carabiner.Leader;
 import dev.carabiner.Lease;
 import dev.carabiner.LockOptions;
@@ -27,6 +25,7 @@ import dev.carabiner.internal.protocol.ReleaseArgs;
 import dev.carabiner.internal.protocol.RenewAllArgs;
 import dev.carabiner.internal.protocol.RenewArgs;
 import dev.carabiner.internal.protocol.RenewedAll;
+import dev.carabiner.internal.protocol.ServedRequests;
 import dev.carabiner.internal.protocol.Topic;
 import dev.carabiner.internal.values.FencingToken;
 import dev.carabiner.internal.values.Grant;
@@ -37,6 +36,7 @@ import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -233,7 +233,8 @@ public final class CoordinatorLink implements LockLink {
                 .observe(
                         id,
                         op.label(),
-                        () -> serve(op, services -> services.member().request().during(id, () -> work.apply(services))));
+                        () -> serve(
+                                op, services -> services.member().request().during(id, () -> work.apply(services))));
     }
 
     private <T> Future<T> serve(Op op, Function<Joined, Future<T>> work) {

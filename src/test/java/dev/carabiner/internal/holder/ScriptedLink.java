@@ -1,6 +1,5 @@
 package dev.carabiner.internal.holder;
 
-import java.util.OptionalLong;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
@@ -12,6 +11,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** A service that gives the answers that the test chooses, when the test says so. */
 public final class ScriptedLink {

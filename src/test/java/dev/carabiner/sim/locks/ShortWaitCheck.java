@@ -14,8 +14,9 @@ public final class ShortWaitCheck implements LockCheck {
 
     @Override
     public Optional<String> violation(LockHistory history) {
-        List<Call> calls =
-                history.calls().stream().filter(call -> call.client.equals(CALLER)).toList();
+        List<Call> calls = history.calls().stream()
+                .filter(call -> call.client.equals(CALLER))
+                .toList();
         for (int i = 0; i < calls.size(); i += 2) {
             Call wait = calls.get(i);
             Call tried = calls.get(i + 1);

@@ -1,6 +1,5 @@
 package dev.carabiner.sim.service;
 
-import dev.carabiner.sim.locks.ShortWaitCheck;
 import dev.carabiner.internal.lock.messages.ShardStateCodec;
 import dev.carabiner.internal.lock.rules.LockReply;
 import dev.carabiner.internal.values.LeaseId;
@@ -36,6 +35,7 @@ import dev.carabiner.sim.locks.OverdueCheck;
 import dev.carabiner.sim.locks.PlaceCheck;
 import dev.carabiner.sim.locks.RenewalCheck;
 import dev.carabiner.sim.locks.SetCheck;
+import dev.carabiner.sim.locks.ShortWaitCheck;
 import dev.carabiner.sim.locks.SingleGrantCheck;
 import dev.carabiner.sim.locks.Situations;
 import dev.carabiner.sim.locks.Situations.Situation;

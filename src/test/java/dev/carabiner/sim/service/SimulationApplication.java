@@ -66,7 +66,8 @@ final class SimulationApplication {
         this.context = context;
         this.holder = new SimulationHolder(cluster.scheduler(), context);
         this.life = new HolderLife(context, route instanceof SimulationLink.Inside);
-        this.locks = new HolderLocks(holder, new SimulationLink(cluster, route, context::nanoTime, this::demandOf), context.name());
+        this.locks = new HolderLocks(
+                holder, new SimulationLink(cluster, route, context::nanoTime, this::demandOf), context.name());
     }
 
     /** A singleton cannot name its holder, and no other request leaves the name out. */

@@ -1,9 +1,5 @@
 package dev.carabiner.sim.service;
 
-import dev.carabiner.internal.protocol.ServedRequests;
-import java.util.function.LongSupplier;
-import java.util.OptionalLong;
-import java.util.Locale;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.Leader;
 import dev.carabiner.Lease;
@@ -13,6 +9,7 @@ import dev.carabiner.internal.holder.lease.LockLink;
 import dev.carabiner.internal.protocol.NamesPage;
 import dev.carabiner.internal.protocol.RenewalTimeout;
 import dev.carabiner.internal.protocol.RenewedAll;
+import dev.carabiner.internal.protocol.ServedRequests;
 import dev.carabiner.internal.values.FencingToken;
 import dev.carabiner.internal.values.Grant;
 import dev.carabiner.internal.values.GrantId;
@@ -27,10 +24,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The link of a production holder. Records each call, so that the checks see it. */
@@ -81,7 +81,8 @@ final class SimulationLink implements LockLink {
      * @param clock that of the holder
      * @param demandOf finds what the application asked for; called once for each lease id
      */
-    SimulationLink(SimulationCluster cluster, Route route, LongSupplier clock, Function<LeaseRequest, Demand> demandOf) {
+    SimulationLink(
+            SimulationCluster cluster, Route route, LongSupplier clock, Function<LeaseRequest, Demand> demandOf) {
         this.cluster = cluster;
         this.history = cluster.history();
         this.route = route;

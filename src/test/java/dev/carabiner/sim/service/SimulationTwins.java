@@ -1,11 +1,11 @@
 package dev.carabiner.sim.service;
 
-import dev.carabiner.internal.values.LockMode;
 import dev.carabiner.internal.lock.Shards;
 import dev.carabiner.internal.operations.SessionLeases;
 import dev.carabiner.internal.values.LeaseId;
 import dev.carabiner.internal.values.LeaseKey;
 import dev.carabiner.internal.values.LeaseRequest;
+import dev.carabiner.internal.values.LockMode;
 import dev.carabiner.internal.values.LockName;
 import dev.carabiner.sim.locks.Call;
 import dev.carabiner.sim.locks.ShortWaitCheck;

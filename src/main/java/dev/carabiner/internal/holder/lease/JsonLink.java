@@ -1,6 +1,5 @@
 package dev.carabiner.internal.holder.lease;
 
-import java.util.OptionalLong;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.Leader;
 import dev.carabiner.Lease;
@@ -27,6 +26,7 @@ import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
@@ -55,7 +55,11 @@ public final class JsonLink implements LockLink {
 
     /** The suppliers describe the current connection. {@code welcome} is empty until it arrives. */
     public JsonLink(
-            Calls calls, IntSupplier bulkBytes, Supplier<JsonObject> welcome, Supplier<Optional<Outage>> outage, Supplier<OptionalLong> served) {
+            Calls calls,
+            IntSupplier bulkBytes,
+            Supplier<JsonObject> welcome,
+            Supplier<Optional<Outage>> outage,
+            Supplier<OptionalLong> served) {
         this.served = served;
         this.calls = calls;
         this.welcome = welcome;

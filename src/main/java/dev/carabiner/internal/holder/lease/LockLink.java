@@ -1,6 +1,5 @@
 package dev.carabiner.internal.holder.lease;
 
-import java.util.OptionalLong;
 import dev.carabiner.Leader;
 import dev.carabiner.Lease;
 import dev.carabiner.LockOptions;
@@ -16,6 +15,7 @@ import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * The link from a holder to a coordinator: in this process, or at the other end of a socket. Used

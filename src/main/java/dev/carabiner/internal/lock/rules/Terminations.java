@@ -57,7 +57,9 @@ final class Terminations {
     }
 
     void forgetCoordinator(String coordinator) {
-        soft.heldBack.values().removeIf(command -> command.origin().coordinator().equals(coordinator));
+        soft.heldBack
+                .values()
+                .removeIf(command -> command.origin().coordinator().equals(coordinator));
         List<Waiter> gone = new ArrayList<>();
         InvocationId last = new InvocationId(coordinator, Long.MAX_VALUE);
         soft.waits.forEach(waiter -> {

@@ -4,18 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.holder.ManualHolder;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class HolderFlowTest {
     private final ManualHolder time = new ManualHolder();
-    private final HolderFlow flow = new HolderFlow(
-            time, new JsonLink((op, args) -> Future.failedFuture("unused")));
+    private final HolderFlow flow = new HolderFlow(time, new JsonLink((op, args) -> Future.failedFuture("unused")));
 
     @ParameterizedTest
     @CsvSource({"0, 512", "1, 2", "20, 1"})

@@ -1,6 +1,5 @@
 package dev.carabiner.internal.holder.lease;
 
-import java.util.OptionalLong;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.holder.ManualHolder;
@@ -18,6 +17,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Test;
 final class RenewalScheduleTest {
     private final ManualHolder time = new ManualHolder();
     private int bulkBytes = 64_000;
-    private final JsonLink link =
-            new JsonLink((op, args) -> respond(args), () -> bulkBytes, JsonObject::new, Optional::empty, OptionalLong::empty);
+    private final JsonLink link = new JsonLink(
+            (op, args) -> respond(args), () -> bulkBytes, JsonObject::new, Optional::empty, OptionalLong::empty);
     private final RenewalSchedule schedule = new RenewalSchedule(time, link);
     private final List<RenewalSchedule.Entry> entries = new ArrayList<>();
     private final BitSet renewed = new BitSet();
