@@ -241,7 +241,7 @@ public final class CoordinatorLink implements LockLink {
         try {
             Joined services = joined.orElseThrow(
                     () -> LockFailures.unavailable("this member has not joined yet: " + progress.get()));
-            return work.apply(services).andThen((result, failure) -> {
+            return work.apply(services).onComplete((result, failure) -> {
                 if (ServedRequests.includes(op.label(), failure)
                         && !(result instanceof RenewedAll all && all.isUnavailable())) {
                     servedNanos = services.member().ticker().nanoTime();
