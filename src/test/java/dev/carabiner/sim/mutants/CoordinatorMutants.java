@@ -88,7 +88,7 @@ final class CoordinatorMutants {
                     "a wait is answered before grants resume",
                     "A wait that ends in the reclaim period gets a lock that a try would get.",
                     failing("LockCoordinatorTest#wait_endsInTheReclaimPeriod_getsAFreeLockBeforeALaterTry"),
-                    edit("Acquires", "HOLD_BACK_LIMIT_MILLIS = 2_000", "HOLD_BACK_LIMIT_MILLIS = -1")),
+                    edit("Acquires", "HOLD_BACK_LIMIT_MILLIS = 2_500", "HOLD_BACK_LIMIT_MILLIS = -1")),
             Mutant.of(
                     "the request of a caller that has gone stays",
                     "A request that its caller has abandoned is cancelled for it.",

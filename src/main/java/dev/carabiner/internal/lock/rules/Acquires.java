@@ -14,8 +14,11 @@ import java.util.function.Predicate;
  * or a limit does not allow, and grants or queues the rest.
  */
 final class Acquires {
-    /** A try gives up before this time, so a wait gains nothing by being held back for longer. */
-    private static final long HOLD_BACK_LIMIT_MILLIS = 2_000;
+    /**
+     * A try gives up before this time, even if the clock of its coordinator is slow. So a wait gains
+     * nothing by being held back for longer.
+     */
+    private static final long HOLD_BACK_LIMIT_MILLIS = 2_500;
 
     private final Batch batch;
     private final SoftState soft;
