@@ -30,15 +30,15 @@ final class Connection implements Dialer.Successor {
     private sealed interface Open extends Phase {
         MemberSocket socket();
 
-        Announcements announced();
+        MemberProfile announced();
     }
 
     /** The socket carries no call until the member has sent its welcome, and is approved. */
-    private record Greeting(MemberSocket socket, Announcements announced) implements Open {}
+    private record Greeting(MemberSocket socket, MemberProfile announced) implements Open {}
 
     /** The socket carries calls. A trusted member may still owe its welcome. */
-    private record Up(MemberSocket socket, Announcements announced, FailoverPolicy failover) implements Open {
-        Up(MemberSocket socket, Announcements announced) {
+    private record Up(MemberSocket socket, MemberProfile announced, FailoverPolicy failover) implements Open {
+        Up(MemberSocket socket, MemberProfile announced) {
             this(socket, announced, new FailoverPolicy(announced::takesTimeouts));
         }
     }
@@ -88,8 +88,8 @@ final class Connection implements Dialer.Successor {
     }
 
     /** What the member has announced; nothing unless the connection is up. */
-    Announcements announced() {
-        return phase instanceof Up up ? up.announced() : new Announcements(options.frame());
+    MemberProfile announced() {
+        return phase instanceof Up up ? up.announced() : new MemberProfile(options.frame());
     }
 
     /** The member at the other end; empty unless the connection is up. */
@@ -129,7 +129,7 @@ final class Connection implements Dialer.Successor {
 
     @Override
     public void opened(MemberSocket socket) {
-        Greeting greeting = new Greeting(socket, new Announcements(options.frame()));
+        Greeting greeting = new Greeting(socket, new MemberProfile(options.frame()));
         phase = greeting;
         if (approval.trusts(socket.address())) {
             use(greeting);
@@ -286,7 +286,7 @@ final class Connection implements Dialer.Successor {
         return phase instanceof Up up && rotation.hasOthers() ? up.socket().roundTrip(nowNanos) : Duration.ZERO;
     }
 
-    /** Begins a search for the owner of the locks, if one can succeed. Runs {@code onFound} if that is another member. */
+    /** Searches for the owner of the locks, if possible. Runs {@code onFound} if that is another member. */
     Optional<OwnerSearch> searchOwner(Runnable onFound) {
         return announced().offers(WelcomeDocument.OWNER) && rotation.hasOthers()
                 ? Optional.of(new OwnerSearch(
@@ -303,7 +303,7 @@ final class Connection implements Dialer.Successor {
         if (phase instanceof Open before) {
             before.socket().cut();
         }
-        Up moved = new Up(socket, new Announcements(options.frame()));
+        Up moved = new Up(socket, new MemberProfile(options.frame()));
         phase = moved;
         rotation.moveTo(socket.address(), socket.ip());
         socket.reportTo(this);

@@ -26,7 +26,10 @@ final class MemberApproval {
         return embedder.isEmpty() && discovery.isGiven(member);
     }
 
-    /** Whether a refused handshake is about the credential. A discovered address may belong to anyone, or reject the name. */
+    /**
+     * Whether a refused handshake is about the credential. A discovered address may belong to anyone,
+     * or reject the name.
+     */
     boolean believesRefusalOf(Address member) {
         return discovery.isGiven(member);
     }

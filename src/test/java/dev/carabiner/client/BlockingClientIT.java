@@ -46,15 +46,14 @@ final class BlockingClientIT {
             process.destroyForcibly();
         }
 
-        // Vert.x keeps one Cleaner of the JDK in a static field, for all its instances.
         assertThat(Files.readAllLines(output))
                 .as(Files.readString(output))
                 .containsSubsequence(
                         "lost: EXPIRED",
-                        "closed, left: [Cleaner-0]",
-                        "unauthenticated, left: [Cleaner-0]",
-                        "unavailable, left: [Cleaner-0]",
-                        "unavailable, left: [Cleaner-0]",
+                        "closed, left: []",
+                        "unauthenticated, left: []",
+                        "unavailable, left: []",
+                        "unavailable, left: []",
                         "interrupted: true",
                         "tasks of the common pool: 20");
     }

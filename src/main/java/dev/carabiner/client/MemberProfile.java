@@ -7,7 +7,7 @@ import dev.carabiner.internal.protocol.WelcomeDocument;
 import io.vertx.core.json.JsonObject;
 
 /** What the member at one socket has announced in its hello and its welcome. Pure; owned by the context of the link. */
-final class Announcements {
+final class MemberProfile {
     /** The size of a {@code lock.renewAll} request without its leases. */
     private static final int ENVELOPE_BYTES = 128;
 
@@ -18,7 +18,7 @@ final class Announcements {
     private JsonObject welcome = JsonObject.of();
 
     /** @param ownFrameBytes the longest request that the client's options allow */
-    Announcements(int ownFrameBytes) {
+    MemberProfile(int ownFrameBytes) {
         this.ownFrameBytes = ownFrameBytes;
     }
 
