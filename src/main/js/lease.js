@@ -407,7 +407,7 @@ export class Acquisition {
   /** @param {number} now */
   giveUpIfLate(now) {
     if (this.#context.link.timeLeft(this.#waitEnd, now) === 0) {
-      this.giveUp(unavailable('no member responded in time'));
+      this.giveUp(this.#context.link.noResponse());
     }
   }
 

@@ -124,6 +124,13 @@ export class Link {
     return Math.max(0, this.#deadlines.ofAcquire(waitEnd) - now);
   }
 
+  /** @returns {CarabinerError} the failure of a call that is given up now */
+  noResponse() {
+    return unavailable(this.#state === 'unauthenticated' && this.#refused
+      ? `a member has refused the credential: ${this.#refused.message}`
+      : 'no member responded in time');
+  }
+
   /**
    * Resolves with the result. Rejects with a CarabinerError.
    *
@@ -647,7 +654,7 @@ export class Link {
 
   /** An acquire on this socket is kept, but never sent again: it may yet be granted, and shows how late the member is. */
   #giveUp(id, call) {
-    failUnanswered(call, unavailable('no member responded in time'));
+    failUnanswered(call, this.noResponse());
     if (call.op === 'lock.acquire' && !call.isGivenUp && this.#up && !this.#window.holdsBack(id)) {
       Object.assign(call, { isGivenUp: true, resolve: granted => call.onLateGrant?.(granted) });
     } else {

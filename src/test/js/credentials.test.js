@@ -58,6 +58,19 @@ test('a client that all members refuse says so, backs off, and ends after a minu
   assert.equal(states.at(-1), 'closed: unauthenticated');
 });
 
+test('calls that fail while members refuse the credential say so', async () => {
+  await start();
+  refusing = ['shop_a', 'b'];
+  members.socket.end(4401);
+  const outcomes = [watched(client.locks.acquire('a', { wait: 100 })), watched(client.locks.get('a'))];
+  await time.pass(11_000);
+
+  for (const { failure } of outcomes) {
+    assert.equal(failure.code, 'unavailable');
+    assert.match(failure.message, /^a member has refused the credential: /);
+  }
+});
+
 test('an outage does not count toward that minute', async () => {
   await start();
   refusing = ['shop_a', 'b'];
