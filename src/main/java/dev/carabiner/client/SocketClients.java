@@ -70,7 +70,12 @@ final class SocketClients {
                 .setClosingTimeout(1)
                 .setMaxFrameSize(RESPONSE_BYTES_LIMIT)
                 .setMaxMessageSize(RESPONSE_BYTES_LIMIT);
-        return WebSocketClients.create(vertx, sockets);
+        try {
+            return WebSocketClients.create(vertx, sockets);
+        } catch (LinkageError changed) {
+            // That class uses internals, which a release of Vert.x may change. A noisy client is better than none.
+            return vertx.createWebSocketClient(sockets);
+        }
     }
 
     Future<Void> close() {
