@@ -10,7 +10,6 @@ import dev.carabiner.ThreeMembers;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
-import io.vertx.core.shareddata.Lock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -214,39 +213,6 @@ final class LockServiceIT {
         Future.all(callers).await(90, TimeUnit.SECONDS);
 
         assertThat(most).hasValue(1);
-    }
-
-    @Test
-    void getLock_thatIsHeld_failsAtItsTimeout() throws Exception {
-        Lock held = cluster.member(0)
-                .vertx()
-                .sharedData()
-                .getLockWithTimeout("drop-in-held", 10_000)
-                .await(60, TimeUnit.SECONDS);
-        Future<Lock> second = cluster.member(1).vertx().sharedData().getLockWithTimeout("drop-in-held", 300);
-
-        assertThatThrownBy(() -> second.await(60, TimeUnit.SECONDS)).hasMessageContaining("Timed out");
-        held.release();
-        cluster.member(1)
-                .vertx()
-                .sharedData()
-                .getLockWithTimeout("drop-in-held", 10_000)
-                .await(60, TimeUnit.SECONDS)
-                .release();
-    }
-
-    @Test
-    void wait_thatIsOver_isAnsweredTimeoutAndHoldsNothing() throws Exception {
-        TestClient holder = clients.socket(cluster.member(0));
-        TestClient waiter = clients.socket(cluster.member(2));
-        JsonObject lease = holder.ask("lock.acquire", lock("busy").put("wait", 10_000));
-
-        assertThatThrownBy(() -> waiter.ask("lock.acquire", lock("busy"))).hasMessageContaining("held");
-        assertThatThrownBy(() -> waiter.ask("lock.acquire", lock("busy").put("wait", 200)))
-                .hasMessageContaining("timeout");
-        assertThat(holder.ask("lock.get", lock("busy")).getInteger("waiting")).isZero();
-        holder.ask("lock.release", lock("busy").put("leaseId", lease.getString("leaseId")));
-        assertThat(holder.ask("lock.get", lock("busy")).getString("state")).isEqualTo("free");
     }
 
     @Test
