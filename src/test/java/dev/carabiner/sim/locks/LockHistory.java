@@ -1,5 +1,6 @@
 package dev.carabiner.sim.locks;
 
+import dev.carabiner.internal.lock.rules.Ticket;
 import dev.carabiner.internal.lock.messages.MemberMessage;
 import dev.carabiner.internal.lock.messages.MemberMessageCodec;
 import dev.carabiner.internal.lock.messages.ShardStateCodec;
@@ -54,6 +55,7 @@ public final class LockHistory implements SimBus.Tap, SimGroup.Events {
     private BiConsumer<String, Push.GrantedFromQueue> grantListener = (owner, grant) -> {};
     private final List<Heard> heard = new ArrayList<>();
     private final SentPushes pushes = new SentPushes();
+    private final Map<LeaseKey, Ticket> handedTickets = new HashMap<>();
     private final List<Handed> handed = new ArrayList<>();
     private final Map<Handed, Set<Integer>> handedParts = new HashMap<>();
     private final Map<String, Long> gone = new HashMap<>();
@@ -265,6 +267,12 @@ public final class LockHistory implements SimBus.Tap, SimGroup.Events {
                 }
             }
         }
+        if (message instanceof MemberMessage.HandedOver over) {
+            over.handed().ifPresent(part -> part.transfer()
+                    .waits()
+                    .forEach(moved -> handedTickets.putIfAbsent(
+                            moved.waiting().request().key(), moved.waiting().ticket())));
+        }
         if (message instanceof MemberMessage.Claimed claimed) {
             told.add(new Told(claimed.shard(), claimed.epoch(), to));
         }
@@ -403,6 +411,11 @@ public final class LockHistory implements SimBus.Tap, SimGroup.Events {
             answers = GrantAnswers.of(this);
         }
         return answers;
+    }
+
+    /** The place that each wait had in its first handover. */
+    Map<LeaseKey, Ticket> handedTickets() {
+        return handedTickets;
     }
 
     SentPushes pushes() {

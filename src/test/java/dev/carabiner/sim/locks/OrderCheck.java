@@ -115,6 +115,8 @@ public final class OrderCheck implements LockCheck {
                                     asked.sentNanos));
                 }
             }
+            // An owner may hand a wait over while it still holds back the reply with the ticket.
+            history.handedTickets().forEach(oldest::putIfAbsent);
             List<Asked> reclaims = new ArrayList<>();
             for (Asked asked : history.asked().values()) {
                 if (asked.command instanceof LockCommand.Reclaim reclaim) {
