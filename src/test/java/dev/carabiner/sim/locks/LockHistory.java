@@ -1,6 +1,5 @@
 package dev.carabiner.sim.locks;
 
-import dev.carabiner.internal.lock.rules.Ticket;
 import dev.carabiner.internal.lock.messages.MemberMessage;
 import dev.carabiner.internal.lock.messages.MemberMessageCodec;
 import dev.carabiner.internal.lock.messages.ShardStateCodec;
@@ -8,6 +7,7 @@ import dev.carabiner.internal.lock.rules.AttemptId;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockReply;
 import dev.carabiner.internal.lock.rules.Push;
+import dev.carabiner.internal.lock.rules.Ticket;
 import dev.carabiner.internal.values.LeaseKey;
 import dev.carabiner.internal.values.LeaseRequest;
 import dev.carabiner.sim.SimBus;
