@@ -18,7 +18,11 @@ public final class ServedRequests {
 
     private ServedRequests() {}
 
-    /** @param failure null if the operation has succeeded */
+    /**
+     * Whether a request that has ended in this way was served.
+     *
+     * @param failure null if the operation has succeeded
+     */
     public static boolean includes(String op, @Nullable Throwable failure) {
         boolean isForLease = op.equals(Op.LOCK_ACQUIRE.label()) || RenewalsAndReleases.includes(op);
         return isForLease && (failure == null || (failure instanceof OperationFailure refusal && isDecision(refusal)));
