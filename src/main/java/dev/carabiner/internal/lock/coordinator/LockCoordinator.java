@@ -447,19 +447,18 @@ public final class LockCoordinator {
                 || entry.isIn(AcquirePhase.WITHDRAWING)) {
             return;
         }
-        // The reply with the ticket may have been lost. If the grant lapses, the wait needs the
+        // The reply with the ticket may have been lost or held back. If the grant lapses, the wait needs the
         // ticket to return to its place.
         entry.ticket = Optional.of(push.ticket());
-        // After the wait, the reply to the acquire decides: the grant may have come too late.
-        if (!entry.isIn(AcquirePhase.REQUESTING) || !isOver(entry)) {
-            confirm(entry, push.token());
-        }
+        confirm(entry, push.token());
     }
 
     private void confirm(PendingAcquire entry, FencingToken token) {
         entry.apply(Transition.CONFIRM);
         entry.granted = Optional.of(token);
-        send(entry, ticker.nanoTime() + REPLY_TIMEOUT.toNanos(), entry.confirmation(token));
+        // A grant that was held back can arrive after the end of a short wait.
+        long deadlineNanos = isOver(entry) ? replyDeadline(entry) : ticker.nanoTime() + REPLY_TIMEOUT.toNanos();
+        send(entry, deadlineNanos, entry.confirmation(token));
     }
 
     /**

@@ -240,7 +240,7 @@ final class Acquires {
     /**
      * Holds the first reply to a wait back if grants are about to resume. Its coordinator would take
      * {@code Queued} to mean that the lock is held, and withdraw a short wait, although a try would
-     * get the lock. The wait has its place in the queue meanwhile.
+     * get the lock. The wait is in the queue meanwhile.
      */
     private Optional<LockReply> unlessHeldBack(LockCommand.Acquire command, LockReply reply) {
         boolean heldBack = soft.areGrantsPaused()
@@ -291,8 +291,19 @@ final class Acquires {
         List<LockCommand.Acquire> heldBack = List.copyOf(soft.heldBack.values());
         soft.heldBack.clear();
         for (LockCommand.Acquire command : heldBack) {
-            acquire(command).ifPresent(reply -> batch.reply(command.origin(), reply));
+            if (!isWaitWithAPushedGrant(command)) {
+                acquire(command).ifPresent(reply -> batch.reply(command.origin(), reply));
+            }
         }
+    }
+
+    /**
+     * Such a wait gets no reply, which would confirm its grant. Its coordinator may have died
+     * meanwhile, and then the grant must lapse.
+     */
+    private boolean isWaitWithAPushedGrant(LockCommand.Acquire command) {
+        LeaseTimer timer = soft.timers.get(command.request().key());
+        return command.mayWait() && timer != null && timer.unconfirmed;
     }
 
     private LockReply heldByOthers(LeaseRequest request) {

@@ -138,12 +138,10 @@ final class Renewals {
 
     private void renewed(HeldLease lease, AttemptId by) {
         LeaseTimer timer = timerOf(lease);
-        if (!timer.unconfirmed) { // Otherwise the holder learns of its grant only now.
-            timer.renewals++;
-            batch.recordChange(lease, LockChange.Cause.RENEWED);
-        }
         timer.unconfirmed = false;
         recordUse(timer, by);
+        timer.renewals++;
+        batch.recordChange(lease, LockChange.Cause.RENEWED);
         batch.startTermWhenVerified(lease, timer.ttlMillis);
     }
 

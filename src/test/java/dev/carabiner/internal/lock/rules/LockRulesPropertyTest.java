@@ -48,6 +48,7 @@ final class LockRulesPropertyTest {
         private final LockRules rules;
         private final LiveModel model = new LiveModel();
         private final Map<AttemptId, LeaseKey> tries = new HashMap<>();
+        private final Set<AttemptId> heldBackWaits = new HashSet<>();
         private long nanos;
         private long numbers;
         private int owners = 1;
@@ -155,9 +156,21 @@ final class LockRulesPropertyTest {
                     tries.put(
                             command.origin(),
                             ((LockCommand.Acquire) command).request().key());
+                    if (((LockCommand.Acquire) command).mayWait()) {
+                        heldBackWaits.add(command.origin());
+                    }
                 }
             }
             answers.keySet().forEach(tries::remove);
+            // A wait may get the push of its grant instead.
+            for (Push push : step.pushes()) {
+                if (push instanceof Push.GrantedFromQueue) {
+                    tries.entrySet()
+                            .removeIf(held -> held.getValue().equals(push.key())
+                                    && heldBackWaits.contains(held.getKey())
+                                    && !soft.heldBackAttempts().contains(held.getKey()));
+                }
+            }
             // A try may lose its answer only if it was repeated or its coordinator is gone.
             Set<AttemptId> pending = Set.copyOf(soft.heldBackAttempts());
             Set<LeaseKey> again = new HashSet<>();

@@ -300,16 +300,24 @@ final class OwnershipTest {
     }
 
     @Test
-    void reclaimPeriod_aNewWait_getsItsReplyAtTheEnd() {
+    void reclaimPeriod_aNewWait_learnsOfItsGrantOrItsPlaceAtTheEnd() {
         ShardBench next = bench.crashTo("m2", "silent");
-        assertThat(next.step(waitFor(exclusive("a"), "d", 1), waitFor(exclusive("b"), "e", 1))
+        assertThat(next.step(waitFor(exclusive("a")), waitFor(exclusive("b"), "e", 1))
                         .replies())
                 .isEmpty();
         LockStep end = next.after(RECLAIM_PERIOD).step();
+        assertThat(end.pushes()).containsExactly(ShardBench.grantedFromQueue("a", 1, new Ticket(EPOCH + 1, 1)));
         assertThat(end.replies())
                 .extracting(LockStep.AddressedReply::reply)
-                .containsExactly(next.granted(1), new LockReply.Queued(new Ticket(EPOCH + 1, 2)));
-        assertThat(end.changes()).extracting(LockChange::cause).containsExactly(LockChange.Cause.GRANTED);
+                .containsExactly(new LockReply.Queued(new Ticket(EPOCH + 1, 2)));
+    }
+
+    @Test
+    void reclaimPeriod_aNewWaitWhoseCoordinatorDies_blocksTheLockOnlyUntilItsGrantLapses() {
+        ShardBench next = bench.crashTo("m2", "silent");
+        next.step(waitFor(exclusive("a"), "dead", 1));
+        assertThat(next.run(RECLAIM_PERIOD).holders()).containsExactly("a");
+        assertThat(next.run(LockLimits.CONFIRMATION_TIMEOUT).holders()).isEmpty();
     }
 
     @Test
