@@ -129,8 +129,8 @@ final class SocketBacklog {
     /**
      * Removes and returns the acquires that have queued too long. Other messages than waits are
      * promoted past the waits after a second, because clients abandon a member whose response is
-     * overdue. A wait whose time has run out is promoted like a try, if few messages are ahead of it
-     * then. An acquire must not pass another for the same lock, so such a try or wait is removed.
+     * overdue. A wait whose time has run out is promoted like a try if the urgent queue is short, and
+     * removed otherwise. An acquire that would pass another for the same lock is removed too.
      */
     List<QueuedMessage> sweep(long nowNanos) {
         if (waits == 0) {
@@ -138,7 +138,7 @@ final class SocketBacklog {
         }
         List<QueuedMessage> overdue = new ArrayList<>();
         Set<String> locksWithQueuedAcquire = new HashSet<>();
-        for (QueuedMessage message : all()) {
+        for (QueuedMessage message : List.copyOf(ordinary.messages)) {
             long queued = message.queuedMillis(nowNanos);
             if (queued < SWEEP_DELAY_MILLIS || overdue.size() == SWEEP_LIMIT) {
                 continue;
@@ -151,7 +151,7 @@ final class SocketBacklog {
                 overdue.add(message);
             } else if (isDue && ordinary.isFirstForItsLeases(message)) {
                 promote(message);
-            } else if (message.isAcquire() && ordinary.messages.contains(message)) {
+            } else if (message.isAcquire()) {
                 locksWithQueuedAcquire.add(message.lock);
             }
         }
@@ -159,9 +159,7 @@ final class SocketBacklog {
     }
 
     private boolean mayPromoteWait(QueuedMessage wait) {
-        return urgent.messages.size() < PROMOTED_WAIT_LIMIT
-                && ordinary.messages.contains(wait)
-                && ordinary.isFirstForItsLeases(wait);
+        return urgent.messages.size() < PROMOTED_WAIT_LIMIT && ordinary.isFirstForItsLeases(wait);
     }
 
     /** Drops all messages, and gives their bytes back to the member. */

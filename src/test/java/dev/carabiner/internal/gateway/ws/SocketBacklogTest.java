@@ -56,13 +56,14 @@ class SocketBacklogTest {
     }
 
     @Test
-    void sweep_waitsOfABurstEndTogether_promotesFewAndOnlyOnce() {
+    void sweep_waitsOfABurstEndTogether_promotesOnlyFew() {
         for (int i = 0; i < 100; i++) {
             backlog.add(message("lock.acquire", "lock" + i, "1", 10));
         }
 
         assertThat(backlog.sweep(1_000_000_000)).hasSize(80);
-        assertThat(backlog.sweep(2_000_000_000)).hasSize(20);
+        assertThat(backlog.sweep(2_000_000_000)).isEmpty();
+        assertThat(drained()).hasSize(20);
     }
 
     private List<QueuedMessage> drained() {
