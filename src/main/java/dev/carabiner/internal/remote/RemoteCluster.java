@@ -29,10 +29,10 @@ import java.util.OptionalLong;
 /** The locks and counters of one Vert.x, which another cluster serves. May be used from any thread. */
 public final class RemoteCluster {
     /**
-     * How long callers of {@code getLock} are kept back for the first connection. This is within the
+     * How long callers of {@code getLock} are kept back for the first connection. This ends just before the
      * 10 s that they wait for a start, so that they reach the client, which knows why it has no member.
      */
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(9);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofMillis(9_800);
 
     private final Context context;
     private final RemoteSettings settings;
@@ -40,7 +40,7 @@ public final class RemoteCluster {
     private final ClusterChoice choice;
     private final SharedDataLocks locks;
 
-    /** Completes with true at the first connection, or with false after {@link #CONNECT_TIMEOUT}. */
+    /** Completes with true at the first connection, or with false when the first caller has waited too long. */
     private final Promise<Boolean> connected = Promise.promise();
 
     private volatile Optional<String> stopReason = Optional.empty();
@@ -91,14 +91,18 @@ public final class RemoteCluster {
         };
         client.onState(change -> check.run());
         check.run();
+    }
+
+    private Future<MemberLocks> awaitFirstConnection() {
         new ContextTimers(context).after(CONNECT_TIMEOUT, () -> connected.tryComplete(false));
+        return connected.future().<MemberLocks>map(new ClientLocks());
     }
 
     /** Creates what serves {@code getLock}. When that leaves, it releases the locks and closes the client. */
     public LockProvider newLockProvider() {
         return new QueueingLockProvider(
                 context.owner(),
-                () -> connected.future().map(new ClientLocks()),
+                this::awaitFirstConnection,
                 () -> "remote.members: " + settings.client().addresses(),
                 () -> CallerPromise.call(context.owner(), context, this::close));
     }

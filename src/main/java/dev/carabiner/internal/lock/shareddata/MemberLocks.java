@@ -16,7 +16,10 @@ public interface MemberLocks {
      */
     Future<Lock> acquire(LockName lock, long waitMillis, Future<Void> gone);
 
-    /** Whether the start has reached a member. If it has given up, the calls themselves report why. */
+    /**
+     * False if the start has ended without reaching a member. Its time then counts toward the timeouts
+     * of the queued callers, so that they fail soon, with the client's reason.
+     */
     default boolean hasConnected() {
         return true;
     }
