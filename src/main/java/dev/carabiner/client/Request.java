@@ -113,7 +113,7 @@ final class Request {
         return op.equals(Op.LOCK_ACQUIRE.label());
     }
 
-    /** Records that the user has made this call, and no holder that limits its time over all retries. */
+    /** Records that this is the user's own call. The holder limits the time of its calls by itself. */
     void markDirect() {
         direct = true;
     }

@@ -16,8 +16,8 @@ import java.util.OptionalLong;
  */
 public final class OverdueAcquires {
     /**
-     * The timer runs in two steps, and this is the second. After a pause of this process, the link can
-     * so read the responses that have arrived meanwhile.
+     * The timer runs in two steps, and this is the second. After a pause of this process, it gives the
+     * link time to read the responses that have arrived meanwhile.
      */
     private static final long LAST_STEP_NANOS = Duration.ofMillis(100).toNanos();
 
