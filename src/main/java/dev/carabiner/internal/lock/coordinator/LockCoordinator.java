@@ -379,6 +379,7 @@ public final class LockCoordinator {
         } else if (reply instanceof LockReply.Queued place) {
             backlog.leave(entry);
             queued.add(entry);
+            entry.wasQueued = true;
             entry.ticket = Optional.of(place.ticket());
             entry.apply(Transition.QUEUE);
             if (entry.redirected) {
@@ -395,9 +396,9 @@ public final class LockCoordinator {
 
     private void onRefused(PendingAcquire entry, LockReply.Refused refused) {
         boolean lapsed = entry.isIn(AcquirePhase.CONFIRMING) && refused.reason() == Refusal.LOST;
-        if (lapsed && !isOver(entry)) {
+        if (lapsed && (!isOver(entry) || !entry.wasQueued)) {
             // The grant lapsed before the confirmation arrived. The ticket returns the wait to its
-            // place in the queue.
+            // place in the queue. Even a wait that is over asks again if its lock may be free.
             resend(entry);
         } else if (lapsed) {
             onWaitOver(entry);

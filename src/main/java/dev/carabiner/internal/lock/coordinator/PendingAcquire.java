@@ -60,6 +60,9 @@ final class PendingAcquire {
     /** How many early confirmations were sent and are not known to have been refused. */
     int earlyConfirmations;
 
+    /** Whether an owner has replied that the lock is not free. A pushed grant brings a ticket too. */
+    boolean wasQueued;
+
     Optional<Ticket> ticket = Optional.empty();
     /** The token of the grant that the coordinator is confirming. */
     Optional<FencingToken> granted = Optional.empty();
@@ -145,7 +148,7 @@ final class PendingAcquire {
 
     /** Whether the owner has yet to reply if the lock is free. */
     boolean awaitsFirstReply() {
-        return phase == AcquirePhase.REQUESTING && ticket.isEmpty();
+        return phase == AcquirePhase.REQUESTING && !wasQueued;
     }
 
     boolean isOverAt(long nowNanos) {

@@ -117,6 +117,18 @@ final class LockCoordinatorTest {
     }
 
     @Test
+    void wait_whoseHeldBackGrantLapses_asksAgainLikeATry() {
+        LockTestCluster four = LockTestCluster.served("m2", "m3", "m4");
+        failOver(four);
+        four.lose((to, message) -> isConfirmation(message));
+        Future<Grant> waiting = four.member("m2").coordinator().acquire(request("b", 500), 1, "connection");
+        four.time.passMillis(1_000);
+        four.loseNothing();
+        four.time.passMillis(500);
+        assertThat(waiting.succeeded()).isTrue();
+    }
+
+    @Test
     void wait_endsInTheReclaimPeriod_overtakesNoOlderWait() {
         LockTestCluster four = LockTestCluster.served("m2", "m3", "m4");
         four.hold("m1", "a");
