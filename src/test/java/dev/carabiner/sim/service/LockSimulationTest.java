@@ -90,7 +90,7 @@ class LockSimulationTest {
     /** In this seed, the only voter shuts down while it is cut off, and takes the registers with it. */
     @Test
     void onlyVoterEndsOutOfReach_countsAsALossOfTheRegisters() {
-        SimulationTally tally = SimulationTally.of(SimulationTally.Kind.ANY, 15_460, 1);
+        SimulationTally tally = SimulationTally.of(SimulationTally.Kind.ANY, 82_328, 1);
         assertThat(tally.failures()).isEmpty();
         assertThat(tally.reached()).containsKey("a shutdown of the only voter while it is cut off");
     }
