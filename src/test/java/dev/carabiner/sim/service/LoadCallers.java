@@ -8,6 +8,7 @@ import dev.carabiner.internal.holder.lease.LockLink;
 import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.operations.CoordinatorLink;
 import dev.carabiner.internal.protocol.LockBounds;
+import dev.carabiner.internal.protocol.RenewAllArgs;
 import dev.carabiner.internal.values.LeaseKey;
 import dev.carabiner.internal.values.LeaseRequest;
 import dev.carabiner.sim.SimContext;
@@ -29,6 +30,9 @@ import java.util.function.Supplier;
 final class LoadCallers {
     static final LockOptions DILIGENT =
             LockOptions.defaults().withTtl(Duration.ofSeconds(10)).waitingFor(Duration.ofMinutes(3));
+
+    /** About the size of the largest bulk renewal, with the names that a crowd uses. */
+    private static final int FULL_BULK_BYTES = 85 * RenewAllArgs.LEASE_LIMIT;
 
     private static final LockBounds BOUNDS =
             new LockBounds(Duration.ofSeconds(10), Duration.ofSeconds(1), Duration.ofHours(1), Duration.ofHours(1));
@@ -65,11 +69,17 @@ final class LoadCallers {
                 scheduler, context, "holder" + scheduler.random().nextInt(Integer.MAX_VALUE));
     }
 
-    /** Adds a connection inside the member on whose context these callers run. */
-    void embedIn(LoadCluster.Host host) {
+    /**
+     * Adds a connection inside the member on whose context these callers run.
+     *
+     * @param scale for how many leases one stands. A window admits a bulk renewal of any size, so
+     *     those must shrink with the windows
+     */
+    void embedIn(LoadCluster.Host host, int scale) {
         CoordinatorLink link = new CoordinatorLink(Principal.ANYBODY, BOUNDS, context::name, Optional.empty());
         link.joined(host.locks(), host.member().membership());
-        connections.add(new HolderLocks(holder, notingArrivals(link, context), context.name()));
+        LockLink scaled = scale == 1 ? link : withBulkBytes(link, FULL_BULK_BYTES / scale);
+        connections.add(new HolderLocks(holder, notingArrivals(scaled, context), context.name()));
     }
 
     void add(SimClient client) {
@@ -106,6 +116,13 @@ final class LoadCallers {
                     }
                     return method.invoke(link, args);
                 });
+    }
+
+    private static LockLink withBulkBytes(LockLink link, int bytes) {
+        return (LockLink) Proxy.newProxyInstance(
+                LockLink.class.getClassLoader(),
+                new Class<?>[] {LockLink.class},
+                (proxy, method, args) -> method.getName().equals("bulkBytes") ? bytes : method.invoke(link, args));
     }
 
     /** Takes a lock, and releases it at once. */

@@ -116,7 +116,7 @@ final class LoadSimulation {
     private LoadCallers embedded(LoadCluster.Host host, int connections) {
         LoadCallers callers = new LoadCallers(scheduler, host.member().context(), fault, this::violated);
         for (int i = 0; i < connections; i++) {
-            callers.embedIn(host);
+            callers.embedIn(host, scenario.machines().scale);
         }
         return callers;
     }
