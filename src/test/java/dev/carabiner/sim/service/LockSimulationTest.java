@@ -95,7 +95,10 @@ class LockSimulationTest {
         assertThat(tally.reached()).containsKey("a shutdown of the only voter while it is cut off");
     }
 
-    /** In this seed, a lease is lost with the registers, granted again under its id, and renewed without a token. */
+    /**
+     * This seed loses the registers while members drain. Whether a lease is then granted again under
+     * its id changes with the code, so {@code LeaseChecksTest} has that history.
+     */
     @Test
     void leaseGrantedAgainAfterALoss_allPromisesHold() {
         assertThat(SimulationTally.of(SimulationTally.Kind.ANY, 463_387_593, 1).failures())
