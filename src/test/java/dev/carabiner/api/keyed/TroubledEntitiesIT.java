@@ -209,7 +209,7 @@ final class TroubledEntitiesIT {
                 key -> closing(
                         message -> Future.succeededFuture(),
                         () -> key.equals("a")
-                                ? at(0).send("b", 1).onFailure(refused::tryComplete)
+                                ? sendUntilRefused("b").onFailure(refused::tryComplete)
                                 : Future.succeededFuture()));
         await(sender.send("a", 1));
 
@@ -218,6 +218,11 @@ final class TroubledEntitiesIT {
         assertThat(await(refused.future()))
                 .hasMessageContaining("the last host of these entities is closing")
                 .hasFieldOrPropertyWithValue("reason", KeyedException.Reason.UNAVAILABLE);
+    }
+
+    /** The partition of the key may stop a moment later than that of the caller, and take messages until then. */
+    private Future<Void> sendUntilRefused(String key) {
+        return at(0).send(key, 1).compose(delivered -> sendUntilRefused(key));
     }
 
     @Test
