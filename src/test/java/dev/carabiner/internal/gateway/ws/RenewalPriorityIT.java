@@ -125,7 +125,7 @@ class RenewalPriorityIT {
     }
 
     @Test
-    void queuedAcquire_cancelledOrOutOfTime_neverReachesTheOwner() throws Exception {
+    void queuedAcquire_cancelledOrOutOfTimeBehindAnother_neverReachesTheOwner() throws Exception {
         open(OptionalInt.of(5));
         try (RawPeer peer = crowded()) {
             send(peer, "lock.acquire", lease("a").put("wait", WAIT_MILLIS));
@@ -133,9 +133,19 @@ class RenewalPriorityIT {
             assertThat(peer.readJson().getJsonObject("error").getString("code")).isEqualTo("lost");
             assertThat(result(peer).getString("op")).isEqualTo("lock.cancel");
 
-            send(peer, "lock.acquire", lease("b").put("wait", 100));
+            send(peer, "lock.acquire", lease("b").put("wait", WAIT_MILLIS));
+            send(peer, "lock.acquire", lease("b").put("leaseId", "2").put("wait", 100));
             assertSaturated(peer.readJson());
             assertThat(operations.parked).doesNotContainKeys("a", "b");
+        }
+    }
+
+    @Test
+    void queuedWait_outOfTime_passesTheWaitsForOtherLocksLikeATry() throws Exception {
+        open(OptionalInt.of(5));
+        try (RawPeer peer = crowded()) {
+            send(peer, "lock.acquire", lease("free").put("wait", 100));
+            Await.until("it reaches the owner", () -> operations.parked.containsKey("free"));
         }
     }
 
