@@ -124,6 +124,11 @@ public final class ObservedOperations implements Operations {
         }
 
         @Override
+        public boolean isOutdated() {
+            return session.isOutdated();
+        }
+
+        @Override
         public void actAs(Caller caller) {
             session.actAs(caller);
         }

@@ -21,6 +21,7 @@ import dev.carabiner.internal.lock.shareddata.SharedDataLocks;
 import dev.carabiner.internal.membership.MembershipVerticle;
 import dev.carabiner.internal.mesh.MeshBulkBus;
 import dev.carabiner.internal.operations.CoordinatorLink;
+import dev.carabiner.internal.operations.IdentifiedOperations;
 import dev.carabiner.internal.operations.JoiningOperations;
 import dev.carabiner.internal.operations.MemberDrain;
 import dev.carabiner.internal.operations.MemberOperations;
@@ -238,7 +239,8 @@ public final class MemberService {
         shutdown.joinBegins();
         long follower = progress.follow();
         return shutdown.unlessLeaving(ready)
-                .compose(response -> shutdown.unlessLeaving(cluster.openRegisters()))
+                .compose(response -> shutdown.unlessLeaving(cluster.registers().followClusterId()))
+                .compose(read -> shutdown.unlessLeaving(cluster.openRegisters()))
                 .compose(registers -> deploy(registers, http))
                 .andThen(outcome -> vertx.cancelTimer(follower))
                 .transform(outcome -> shutdown.joinEnded(outcome.succeeded())
@@ -314,7 +316,7 @@ public final class MemberService {
                         locks.member().timers()));
         joined = Optional.of(here);
         link.ifPresent(application -> application.joined(locks.member(), ring));
-        operations.joined(new MemberOperations(
+        Operations offered = new MemberOperations(
                 vertx,
                 locks.coordination(),
                 locks.member(),
@@ -324,7 +326,8 @@ public final class MemberService {
                 here.drain(),
                 messaging.hotKeys(),
                 new EntityRequests(vertx, messaging),
-                cluster.registers()));
+                cluster.registers());
+        operations.joined(new IdentifiedOperations(offered, cluster.registers().clusterId(), voters::isQuorumLost));
         sharedDataLocks.complete(here.sharedDataLocks());
     }
 

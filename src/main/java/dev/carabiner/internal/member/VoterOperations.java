@@ -84,6 +84,7 @@ record VoterOperations(
     private ClusterDocument document(int members, ClusterDocument.Raft raft, int format) {
         return new ClusterDocument(
                 cluster.clusterName(),
+                cluster.registers().clusterId().current(),
                 cluster.memberName(),
                 members,
                 raft,

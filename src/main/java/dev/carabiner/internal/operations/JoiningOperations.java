@@ -99,6 +99,11 @@ public final class JoiningOperations implements Operations {
         }
 
         @Override
+        public boolean isOutdated() {
+            return session.filter(Session::isOutdated).isPresent();
+        }
+
+        @Override
         public void actAs(Caller next) {
             caller = next;
             session.ifPresent(open -> open.actAs(next));

@@ -28,13 +28,21 @@ public interface Session {
     }
 
     /**
-     * Returns what a client needs for its requests: the name of the cluster, the bounds of
-     * durations, and the addresses of the other members.
+     * Returns what a client needs for its requests: the name and id of the cluster, the bounds
+     * of durations, and the addresses of the other members.
      *
      * @return the data of the event {@code welcome}, or a failure {@code unavailable} if this
      *     member has not joined yet
      */
     Future<JsonObject> welcome();
+
+    /**
+     * Whether the cluster's id has changed since this session opened. Results may then come from
+     * other registers than the caller believes, so a socket must close instead of sending them.
+     */
+    default boolean isOutdated() {
+        return false;
+    }
 
     /**
      * Continues the session with another credential, from the next request on. The credential must

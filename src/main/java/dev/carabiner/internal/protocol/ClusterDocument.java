@@ -12,6 +12,7 @@ import java.util.TreeMap;
  * The result of {@code cluster.get}.
  *
  * @param cluster the name of the cluster
+ * @param clusterId empty until the responding member has read it, for which it needs a quorum
  * @param member the name of the responding member
  * @param members the number of members, in any state
  * @param version the version of the program
@@ -23,6 +24,7 @@ import java.util.TreeMap;
  */
 public record ClusterDocument(
         String cluster,
+        Optional<String> clusterId,
         String member,
         int members,
         Raft raft,
@@ -34,10 +36,10 @@ public record ClusterDocument(
         unusableFiles = List.copyOf(unusableFiles);
     }
 
-    /** Describes a member that can use all its files. */
+    /** Describes a member that knows no id, and can use all its files. */
     public ClusterDocument(
             String cluster, String member, int members, Raft raft, String version, long startedSeconds, int format) {
-        this(cluster, member, members, raft, version, startedSeconds, format, List.of());
+        this(cluster, Optional.empty(), member, members, raft, version, startedSeconds, format, List.of());
     }
 
     /**
@@ -113,9 +115,9 @@ public record ClusterDocument(
     }
 
     public JsonObject toJson() {
-        return new JsonObject()
-                .put("cluster", cluster)
-                .put("member", member)
+        JsonObject json = new JsonObject().put("cluster", cluster);
+        clusterId.ifPresent(known -> json.put(ClusterIdentity.ID, known));
+        return json.put("member", member)
                 .put("consistency", raft.strict() ? "raft" : "dev")
                 .put("members", members)
                 .put("raft", raft.toJson())

@@ -3,10 +3,11 @@ package dev.carabiner.internal.consensus.host;
 import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.consensus.Consensus;
 import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
-import dev.carabiner.internal.consensus.seat.ConsensusListener;
 import dev.carabiner.internal.consensus.seat.LogLimits;
 import dev.carabiner.internal.consensus.state.Counters;
+import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.mesh.Mesh;
+import dev.carabiner.internal.ports.ClusterId;
 import dev.carabiner.internal.ports.CounterTable;
 import dev.carabiner.internal.ports.Distances;
 import dev.carabiner.internal.ports.JournalStats;
@@ -38,6 +39,7 @@ public final class MemberRegisters implements LiveMembers, CounterTable {
     private final Mesh mesh;
     private final Optional<DataDirectory> directory;
     private final ConsensusHost host;
+    private final ClusterIdRegister clusterId;
 
     /** The identity of this member. The id changes with each incarnation; the name does not. */
     public record Self(String id, String name, Optional<DataDirectory> directory) {}
@@ -46,12 +48,14 @@ public final class MemberRegisters implements LiveMembers, CounterTable {
         this.vertx = vertx;
         this.mesh = mesh;
         this.directory = member.directory();
+        ContextTimers timers = new ContextTimers(mesh.context());
+        this.clusterId = new ClusterIdRegister(register(ClusterIdRegister.NAME), this::generation, timers);
         ConsensusEnvironment environment = new ConsensusEnvironment(
-                new ContextTimers(mesh.context()),
+                timers,
                 mesh.ticker(),
                 new SplittableRandom(),
                 LogLimits.DEFAULT,
-                ConsensusListener.NONE,
+                clusterId,
                 new ShardTokens(),
                 mesh::timeout);
         this.host = new ConsensusHost(
@@ -83,6 +87,10 @@ public final class MemberRegisters implements LiveMembers, CounterTable {
     /** Whether the caller runs on the coordination context, to which the registers belong. */
     private boolean isCoordinating() {
         return Contexts.isCurrent(mesh.context());
+    }
+
+    private Optional<Generation> generation() {
+        return host.consensus().generation();
     }
 
     Register register(String name) {
@@ -147,6 +155,32 @@ public final class MemberRegisters implements LiveMembers, CounterTable {
     /** Completes after the first successful read of a register. */
     public Future<Void> ready() {
         return host.ready();
+    }
+
+    /** Reads the id of the cluster, for as long as that takes, and keeps it up to date. Call this once. */
+    public Future<Void> followClusterId() {
+        return call(clusterId::follow);
+    }
+
+    public ClusterId clusterId() {
+        return new ClusterId() {
+            @Override
+            public Optional<String> current() {
+                return clusterId.known().current();
+            }
+
+            @Override
+            public Optional<String> former() {
+                return clusterId.known().former();
+            }
+
+            @Override
+            public Future<Void> confirm() {
+                return clusterId.known().isConfirmed()
+                        ? Future.succeededFuture()
+                        : call(clusterId::read).timeout(QUORUM_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            }
+        };
     }
 
     /** Finds out whether a quorum responds now, by reading a register. Completes within 2 s, and never fails. */
@@ -243,6 +277,9 @@ public final class MemberRegisters implements LiveMembers, CounterTable {
 
     /** Stops the consensus of this member. Completes when its data directory is free. */
     public Future<Void> close() {
-        return call(host::close);
+        return call(() -> {
+            clusterId.close();
+            return host.close();
+        });
     }
 }

@@ -91,6 +91,11 @@ final class SocketPrincipal {
         return session.map(Session::welcome);
     }
 
+    /** See {@link Session#isOutdated}. */
+    boolean isOutdated() {
+        return session.isPresent() && session.get().isOutdated();
+    }
+
     /** Completes when a frame {@code auth} can be handled; usually at once. Never fails. */
     Future<Void> prepare(JsonObject args) {
         return args.getValue("token") instanceof String credential

@@ -43,8 +43,8 @@ import java.util.Optional;
 final class WebSocketConnection {
     private static final short GOING_AWAY = 1001;
     private static final short INTERNAL_ERROR = 1011;
-    /** "Service restart", which tells a client to reconnect with the same credential. */
-    private static final short RIGHTS_CHANGED = 1012;
+    /** Tells a client to reconnect with the same credential. */
+    private static final short SERVICE_RESTART = 1012;
 
     private static final short TRY_AGAIN_LATER = 1013;
     /** Sent by a client that continues over another socket, and so keeps its leases. */
@@ -161,11 +161,12 @@ final class WebSocketConnection {
     /** Checks the timeouts of the client; called several times a second. */
     void tick(long nowNanos) {
         output.reportUnsent();
+        closeIfOutdated();
         if (!closed) {
             principal
                     .reasonToClose(times.auth(), nowNanos)
                     .ifPresent(
-                            reason -> disconnect(principal.canReconnect() ? RIGHTS_CHANGED : UNAUTHENTICATED, reason));
+                            reason -> disconnect(principal.canReconnect() ? SERVICE_RESTART : UNAUTHENTICATED, reason));
             intake.tick(nowNanos);
         }
         if (closed) {
@@ -264,6 +265,10 @@ final class WebSocketConnection {
     }
 
     private void carryOut(Subprotocol.Request request, RequestAdmission admission) {
+        closeIfOutdated();
+        if (closed) {
+            return;
+        }
         try {
             if (request.op().equals(RequestFrame.AUTH)) {
                 authenticateWhenPrepared(request);
@@ -385,8 +390,16 @@ final class WebSocketConnection {
     }
 
     private void send(String message) {
+        closeIfOutdated();
         if (!closed && !output.offer(message)) {
             disconnect(TRY_AGAIN_LATER, "the client is not reading");
+        }
+    }
+
+    /** Only a new welcome can tell the client that it would now get its locks from other registers. */
+    private void closeIfOutdated() {
+        if (principal.isOutdated()) {
+            disconnect(SERVICE_RESTART, "the id of the cluster has changed");
         }
     }
 
