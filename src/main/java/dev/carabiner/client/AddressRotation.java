@@ -60,6 +60,10 @@ final class AddressRotation {
         this.index = random.nextInt(addresses.size());
     }
 
+    List<Address> all() {
+        return addresses;
+    }
+
     /** The address to try now. */
     Address current() {
         return addresses.get(index);
@@ -95,7 +99,12 @@ final class AddressRotation {
      * round, so that slow members get no further load.
      */
     Optional<Duration> overlapDelay() {
-        return moves + 1 < triesPerRound() ? Optional.of(overlapDelay) : Optional.empty();
+        return hasUntried() ? Optional.of(overlapDelay) : Optional.empty();
+    }
+
+    /** Whether the first round has a further address. */
+    boolean hasUntried() {
+        return moves + 1 < triesPerRound();
     }
 
     /** Records that the client has moved to this address, out of the usual order. */

@@ -38,9 +38,6 @@ final class CallSender {
         /** Why the link has ended, if it has. */
         Optional<OperationFailure> over();
 
-        /** Whether no call may be sent yet, although the connection is up. */
-        boolean awaitsWelcome();
-
         Optional<Outage> outage();
 
         /** The message for a call that is given up now. */
@@ -104,7 +101,7 @@ final class CallSender {
     void sendBacklog() {
         move.moveIfDrained();
         // A refused caller may run at once, and a write may end the socket.
-        while (connection.isUp() && !move.holdsBackNextCall() && !link.awaitsWelcome()) {
+        while (connection.isUp() && !move.holdsBackNextCall()) {
             Optional<Map.Entry<Long, Request>> next = calls.takeNext();
             if (next.isEmpty()) {
                 break;
@@ -114,7 +111,7 @@ final class CallSender {
         if (connection.isUp() && calls.takePing()) {
             connection.send(PING);
         }
-        if (!calls.holdsBackRetries() && !link.awaitsWelcome()) {
+        if (!calls.holdsBackRetries()) {
             connection.retriesSent();
         }
     }

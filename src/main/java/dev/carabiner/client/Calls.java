@@ -305,10 +305,6 @@ final class Calls {
                 || pending.values().stream().mapToInt(Request::weight).sum() > SendWindow.SIZE;
     }
 
-    boolean hasRenewals() {
-        return !renewals.isEmpty();
-    }
-
     /** Whether a renewal that the current socket has carried meets the condition. */
     boolean anyRenewalInFlight(Predicate<Request> condition) {
         return renewals.entrySet().stream()

@@ -56,6 +56,10 @@ import java.util.function.Supplier;
  * among its addresses. It moves only while no call is in flight. It never moves after it has
  * acquired a lease without renewal, or through {@link #call}.
  *
+ * <p><b>One cluster.</b> The client keeps to the cluster that it met first, and logs an address that leads
+ * to another. It follows its cluster through a restart in memory, or when most of its addresses have moved.
+ * Its leases are lost then, and its waits go on.
+ *
  * <p><b>Outage.</b> Without a connection, an acquire fails with {@code unavailable} 2 s after the
  * end of its wait, or after the loss of the connection if that is later. It is cancelled in the
  * background.
@@ -122,6 +126,7 @@ public final class CarabinerClient {
         link.listeners().onDisconnect(json::disconnected);
         link.listeners().onEvent(json::onEvent);
         link.listeners().onReconnect(json::reconnected);
+        link.listeners().onClusterChange(json::allLost);
         OwnContext context = new OwnContext(vertx, link.context(), owner);
         CarabinerClient client = new CarabinerClient(
                 link,

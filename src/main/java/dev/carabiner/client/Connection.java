@@ -2,6 +2,8 @@ package dev.carabiner.client;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
+import dev.carabiner.client.OwnCluster.Answer;
+import dev.carabiner.internal.protocol.ClusterIdentity;
 import dev.carabiner.internal.protocol.LeavingEvent;
 import dev.carabiner.internal.protocol.WelcomeDocument;
 import io.vertx.core.Future;
@@ -22,6 +24,9 @@ final class Connection implements Dialer.Successor {
     /** A member that leaves closes its socket before this time, unless its host has failed. */
     private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(15);
 
+    /** How long the client waits for a welcome while another address is untried. The member may be joining. */
+    private static final Duration WELCOME_TIMEOUT = Duration.ofSeconds(1);
+
     private sealed interface Phase {}
 
     /** The {@link Dialer} is dialing or pausing. */
@@ -34,7 +39,7 @@ final class Connection implements Dialer.Successor {
     }
 
     /** The socket carries no call until the member has sent its welcome, and is approved. */
-    private record Greeting(MemberSocket socket, MemberProfile announced) implements Open {}
+    private record Greeting(MemberSocket socket, MemberProfile announced, long openedNanos) implements Open {}
 
     /** The socket carries calls. A trusted member may still owe its welcome. */
     private record Up(MemberSocket socket, MemberProfile announced, FailoverPolicy failover) implements Open {
@@ -52,6 +57,7 @@ final class Connection implements Dialer.Successor {
     private final ConnectionListener listener;
     private final Authentication authentication;
     private final Discovery discovery;
+    private final OwnCluster own;
     private final MemberApproval approval;
     private final AbandonedSocket abandoned;
     private final Dialer dialer;
@@ -72,7 +78,8 @@ final class Connection implements Dialer.Successor {
         this.authentication =
                 new Authentication(options, credentials, loop.embedder().isPresent());
         this.discovery = new Discovery(Address.allOf(options));
-        this.approval = new MemberApproval(loop, options, discovery);
+        this.own = new OwnCluster(Address.allOf(options));
+        this.approval = new MemberApproval(loop, options, discovery, own);
         this.abandoned = new AbandonedSocket(loop.timers(), listener::onLateResult);
         this.dialer = new Dialer(loop, options, rotation, authentication, approval, this, listener);
     }
@@ -102,6 +109,11 @@ final class Connection implements Dialer.Successor {
         return dialer.lastCloseReason();
     }
 
+    /** See {@link OwnCluster#wrongAddress}. */
+    Optional<String> wrongAddress() {
+        return own.wrongAddress();
+    }
+
     /** Sends a message, if the connection is up. */
     void send(String text) {
         if (phase instanceof Up up) {
@@ -129,9 +141,10 @@ final class Connection implements Dialer.Successor {
 
     @Override
     public void opened(MemberSocket socket) {
-        Greeting greeting = new Greeting(socket, new MemberProfile(options.frame()));
+        Greeting greeting = new Greeting(
+                socket, new MemberProfile(options.frame()), loop.ticker().nanoTime());
         phase = greeting;
-        if (approval.trusts(socket.address())) {
+        if (approval.trusts(socket)) {
             use(greeting);
         }
     }
@@ -189,31 +202,44 @@ final class Connection implements Dialer.Successor {
         }
         if (event.name().equals(Discovery.WELCOME)) {
             authentication.onWelcome();
-            listener.welcomed();
-            if (phase.equals(open)) { // The listener may have written to the socket, which can end it.
-                check(open, event.data());
-            }
+            check(open, event.data());
         }
     }
 
     private void check(Open open, JsonObject welcome) {
-        if (!approval.isOwnCluster(open.socket().address(), welcome)) {
-            leave("it is a member of another cluster");
-            return;
-        }
-        discover(open.socket().address(), welcome);
-        if (open instanceof Greeting) {
-            approval.approve(welcome).onComplete(verdict -> {
-                if (phase.equals(open) && verdict.succeeded()) {
+        Answer member = new Answer(open.socket().address(), open.socket().ip(), ClusterIdentity.of(welcome));
+        approval.approve(member, welcome, this::searchOwnCluster).onComplete(verdict -> {
+            if (phase.equals(open) && verdict.succeeded()) {
+                keepTo(member);
+                discover(member.address(), welcome);
+                if (open instanceof Greeting) {
                     use(open);
-                } else if (phase.equals(open)) {
-                    leave(String.valueOf(verdict.cause().getMessage()));
                 }
-            });
+            } else if (phase.equals(open)) {
+                leave(String.valueOf(verdict.cause().getMessage()));
+            }
+        });
+    }
+
+    private ClusterSearch searchOwnCluster() {
+        return new ClusterSearch(loop, dialer.sockets(), authentication.options(), own, rotation.all());
+    }
+
+    private void keepTo(Answer member) {
+        if (own.isAnother(member.cluster())) {
+            LOG.log(
+                    Level.ERROR,
+                    "this client now uses the cluster {0} instead of {1}; its leases are lost",
+                    member.cluster(),
+                    own.identity().orElseThrow());
+            abandoned.cut(); // A late renewal there would hand out a lease of the old cluster.
+            listener.clusterChanged();
         }
+        own.keepTo(member);
     }
 
     private void discover(Address sender, JsonObject members) {
+        own.addFamiliar(Discovery.listed(sender, members));
         if (options.discovering()) {
             rotation.replace(discovery.addresses(sender, members, authentication.hasCredential()));
         }
@@ -229,6 +255,7 @@ final class Connection implements Dialer.Successor {
     public void ended(MemberSocket gone, CloseReason closeReason) {
         boolean wasUp = isUp();
         phase = new Connecting();
+        approval.cancel();
         dialer.retry(gone, closeReason, wasUp);
         if (wasUp && !(phase instanceof Closed)) {
             listener.down(closeReason);
@@ -261,9 +288,16 @@ final class Connection implements Dialer.Successor {
         dialer.tick(nowNanos);
         if (phase instanceof Up up && up.socket().isSilentAt(nowNanos)) {
             leave(dialer.silence());
-        } else if (phase instanceof Greeting greeting && dialer.isTooSlow(greeting.socket(), nowNanos)) {
+        } else if (phase instanceof Greeting greeting && isWelcomeLate(greeting, nowNanos)) {
             leave(greeting.announced().isJoining() ? "it has not joined its cluster" : dialer.silence());
         }
+    }
+
+    private boolean isWelcomeLate(Greeting greeting, long nowNanos) {
+        boolean hasBetterChances =
+                rotation.hasUntried() && nowNanos - greeting.openedNanos() > WELCOME_TIMEOUT.toNanos();
+        return !greeting.announced().hasWelcome()
+                && (hasBetterChances || dialer.isTooSlow(greeting.socket(), nowNanos));
     }
 
     /** Probes a member whose responses are late, and leaves it if they are overdue; called periodically. */
@@ -293,6 +327,7 @@ final class Connection implements Dialer.Successor {
                         loop.context(),
                         dialer.sockets(),
                         authentication.options(),
+                        own,
                         announced().welcome(),
                         onFound))
                 : Optional.empty();
@@ -316,6 +351,7 @@ final class Connection implements Dialer.Successor {
         Phase last = phase;
         phase = new Closed();
         dialer.close();
+        approval.cancel();
         abandoned.cut();
         Future<Void> closing = last instanceof Open open ? open.socket().close() : Future.succeededFuture();
         return closing.eventually(dialer.sockets()::close);

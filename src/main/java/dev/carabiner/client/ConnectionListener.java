@@ -8,8 +8,8 @@ interface ConnectionListener {
     /** A socket is open, and nothing has been sent over it yet. */
     void up();
 
-    /** The member has sent its {@code welcome}. */
-    void welcomed();
+    /** The client follows another cluster, which has none of its leases; {@link #up} follows. */
+    void clusterChanged();
 
     /** A message has arrived. */
     void onMessage(ServerMessage message);

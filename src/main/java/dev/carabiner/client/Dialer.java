@@ -6,8 +6,10 @@ import dev.carabiner.internal.protocol.LockFailures;
 import dev.carabiner.internal.vertx.HostNames;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Tries one address after another, with pauses, until a socket is open. Owned by the context of the link.
@@ -52,8 +54,8 @@ final class Dialer implements MemberSocket.Listener {
     private Optional<CloseReason> lastCloseReason = Optional.empty();
     private long reconnectSoonNanos;
 
-    /** False once a proxy has swallowed the subprotocol, if the client can do without it. */
-    private boolean offersSubprotocol = true;
+    /** Where a proxy has swallowed the subprotocol, if the client can do without it. */
+    private final Set<Address> withoutSubprotocol = new HashSet<>();
 
     Dialer(
             LinkLoop loop,
@@ -133,7 +135,10 @@ final class Dialer implements MemberSocket.Listener {
     }
 
     private void dial(MemberSocket socket, String ip) {
-        socket.connect(ip, authentication.options(), offersSubprotocol ? Discovery.offered(options) : List.of());
+        socket.connect(
+                ip,
+                authentication.options(),
+                withoutSubprotocol.contains(socket.address()) ? List.of() : Discovery.SUBPROTOCOLS);
         rotation.overlapDelay()
                 .filter(delay -> isDialing(socket) && successor.allowsOverlap())
                 .ifPresent(delay -> slowDials.takeAfter(delay, socket, () -> {
@@ -189,7 +194,9 @@ final class Dialer implements MemberSocket.Listener {
         long now = loop.ticker().nanoTime();
         phase = new Idle();
         slowDials.cancelTaking();
-        offersSubprotocol &= !approval.trustsAll() || !closeReason.toString().contains("Invalid subprotocol");
+        if (approval.toleratesNoWelcome() && closeReason.toString().contains("Invalid subprotocol")) {
+            withoutSubprotocol.add(gone.address());
+        }
         lastCloseReason = Optional.of(closeReason);
         LOG.log(wasUp ? Level.INFO : Level.DEBUG, "{0}: {1}", gone.address(), closeReason);
         Optional<OperationFailure> refusal = closeReason

@@ -5,7 +5,6 @@ import dev.carabiner.internal.protocol.WelcomeDocument;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -17,6 +16,10 @@ final class Discovery {
     /** A member sends {@link #WELCOME} to a client that offers this subprotocol. */
     static final String SUBPROTOCOL = "carabiner.v1";
 
+    /** The subprotocols that a handshake offers. Also without discovery, {@link OwnCluster} needs the members. */
+    static final List<String> SUBPROTOCOLS =
+            List.of(SUBPROTOCOL, LeavingEvent.SUBPROTOCOL, WelcomeDocument.MEMBERS_SUBPROTOCOL);
+
     static final String WELCOME = "welcome";
     /** The events that come with the subprotocol. They are not meant for the user's listeners. */
     static final Set<String> EVENTS = Set.of("hello", WELCOME, "ping");
@@ -24,35 +27,24 @@ final class Discovery {
     static final int MEMBER_LIMIT = 64;
 
     private final List<Address> given;
-    private Optional<String> cluster = Optional.empty();
 
     /** @param given the addresses that the user has named */
     Discovery(List<Address> given) {
         this.given = List.copyOf(given);
     }
 
-    /** The subprotocols that a handshake offers. */
-    static List<String> offered(ClientOptions options) {
-        return options.discovering()
-                ? List.of(SUBPROTOCOL, LeavingEvent.SUBPROTOCOL, WelcomeDocument.MEMBERS_SUBPROTOCOL)
-                : List.of(SUBPROTOCOL, LeavingEvent.SUBPROTOCOL);
+    /** The members that a {@code welcome} or {@code members} event lists. */
+    static List<Address> listed(Address sender, JsonObject event) {
+        JsonArray members = event.getValue("members") instanceof JsonArray array ? array : new JsonArray();
+        return members.stream()
+                .flatMap(Discovery::parse)
+                // The sender means its own host; on this one, anything may listen there.
+                .filter(member -> !member.isLoopback() || sender.isLoopback())
+                .toList();
     }
 
     boolean isGiven(Address address) {
         return given.contains(address);
-    }
-
-    /**
-     * Whether the sender of a welcome belongs to the cluster that the user has named. A discovered
-     * address may lead to another cluster by now, whose locks exclude nobody in this one.
-     */
-    boolean accepts(Address sender, JsonObject welcome) {
-        Optional<String> named =
-                welcome.getValue("cluster") instanceof String name ? Optional.of(name) : Optional.empty();
-        if (isGiven(sender)) {
-            cluster = named;
-        }
-        return named.equals(cluster);
     }
 
     /**
@@ -61,9 +53,7 @@ final class Discovery {
      * @param credential whether the client sends a credential
      */
     List<Address> addresses(Address sender, JsonObject welcome, boolean credential) {
-        JsonArray members = welcome.getValue("members") instanceof JsonArray array ? array : new JsonArray();
-        Stream<Address> named =
-                members.stream().flatMap(Discovery::parse).filter(member -> isSafe(member, sender, credential));
+        Stream<Address> named = listed(sender, welcome).stream().filter(member -> isSafe(member, sender, credential));
         Stream<Address> discovered = Stream.concat(Stream.of(sender), named)
                 .filter(member -> !isGiven(member))
                 .distinct()
@@ -80,9 +70,6 @@ final class Discovery {
     }
 
     private boolean isSafe(Address member, Address sender, boolean credential) {
-        if (member.isLoopback() && !sender.isLoopback()) {
-            return false; // The sender means its own host; on this one, anything may listen there.
-        }
         if (member.tls()) {
             return true;
         }

@@ -16,6 +16,7 @@ final class LinkListeners {
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
     private final List<Runnable> reconnectListeners = new CopyOnWriteArrayList<>();
     private final List<Runnable> disconnectListeners = new CopyOnWriteArrayList<>();
+    private final List<Runnable> clusterListeners = new CopyOnWriteArrayList<>();
 
     LinkListeners(Context link) {
         this.link = link;
@@ -42,6 +43,11 @@ final class LinkListeners {
         disconnectListeners.add(listener);
     }
 
+    /** Registers a listener that runs when the client follows another cluster. */
+    void onClusterChange(Runnable listener) {
+        clusterListeners.add(listener);
+    }
+
     void dispatch(String event, JsonObject data) {
         listeners.forEach(listener -> listener.dispatch(event, data));
     }
@@ -52,6 +58,10 @@ final class LinkListeners {
 
     void disconnected() {
         disconnectListeners.forEach(Runnable::run);
+    }
+
+    void clusterChanged() {
+        clusterListeners.forEach(Runnable::run);
     }
 
     private final class Listener implements Registration {

@@ -34,6 +34,7 @@ final class MemberSocket {
 
     private Listener listener;
     private String dialed = "";
+    private boolean expectsWelcome;
     private boolean open;
     private boolean over;
 
@@ -79,6 +80,7 @@ final class MemberSocket {
     /** Begins the handshake with this IP address of the host. */
     void connect(String ip, ClientOptions options, List<String> subprotocols) {
         dialed = ip;
+        expectsWelcome = !subprotocols.isEmpty();
         WebSocketConnectOptions handshake = handshake(ip, options);
         subprotocols.forEach(handshake::addSubProtocol);
         socket.connect(handshake).onComplete(done -> {
@@ -112,6 +114,11 @@ final class MemberSocket {
     /** The IP address that was dialed. */
     String ip() {
         return dialed;
+    }
+
+    /** Whether the handshake has offered the subprotocol. */
+    boolean expectsWelcome() {
+        return expectsWelcome;
     }
 
     Address address() {

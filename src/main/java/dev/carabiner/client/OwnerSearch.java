@@ -1,5 +1,6 @@
 package dev.carabiner.client;
 
+import dev.carabiner.internal.protocol.ClusterIdentity;
 import dev.carabiner.internal.protocol.LeavingEvent;
 import dev.carabiner.internal.protocol.WelcomeDocument;
 import dev.carabiner.internal.vertx.HostNames;
@@ -9,7 +10,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
@@ -23,6 +23,7 @@ final class OwnerSearch implements MemberSocket.Listener {
     private final Context context;
     private final SocketClients sockets;
     private final ClientOptions options;
+    private final OwnCluster own;
     private final JsonObject currentWelcome;
     private final Runnable onFound;
     private final Deque<Address> addresses;
@@ -42,11 +43,13 @@ final class OwnerSearch implements MemberSocket.Listener {
             Context context,
             SocketClients sockets,
             ClientOptions options,
+            OwnCluster own,
             JsonObject currentWelcome,
             Runnable onFound) {
         this.context = context;
         this.sockets = sockets;
         this.options = options;
+        this.own = own;
         this.currentWelcome = currentWelcome;
         this.onFound = onFound;
         this.addresses = new ArrayDeque<>(Address.allOf(options));
@@ -73,7 +76,7 @@ final class OwnerSearch implements MemberSocket.Listener {
         opened++;
         MemberSocket socket = sockets.begin(address, this);
         spare = Optional.of(socket);
-        socket.connect(ip, options, Discovery.offered(options));
+        socket.connect(ip, options, Discovery.SUBPROTOCOLS);
     }
 
     @Override
@@ -104,7 +107,7 @@ final class OwnerSearch implements MemberSocket.Listener {
 
     private void welcomed(JsonObject welcome) {
         Object owner = welcome.getValue(WelcomeDocument.OWNER);
-        if (!Objects.equals(welcome.getValue("cluster"), currentWelcome.getValue("cluster"))) {
+        if (own.isAnother(ClusterIdentity.of(welcome))) {
             next();
         } else if (owner == null || owner.equals(currentWelcome.getValue("member"))) {
             close();

@@ -29,9 +29,6 @@ final class ReconnectingSocket implements CallSender.Link {
     private static final System.Logger LOG = System.getLogger(ReconnectingSocket.class.getName());
     private static final Duration TICK_INTERVAL = Duration.ofMillis(200);
 
-    /** How long renewals wait for a new socket's {@code welcome}, which may allow them in bulk. */
-    private static final Duration WELCOME_TIMEOUT = Duration.ofSeconds(1);
-
     private final Vertx vertx;
     private final Context context;
     private final Ticker ticker;
@@ -53,11 +50,6 @@ final class ReconnectingSocket implements CallSender.Link {
 
     /** When the last socket ended; before the first, when the link began to connect. */
     private long downNanos;
-
-    /** Whether a member has ever sent a welcome. */
-    private boolean expectsWelcome;
-    /** When a new socket opened, until the reconnect listeners have been notified. */
-    private Optional<Long> reconnectedNanos = Optional.empty();
 
     private Optional<Timers.Timer> tickTimer = Optional.empty();
 
@@ -220,12 +212,6 @@ final class ReconnectingSocket implements CallSender.Link {
         }
     }
 
-    /** Renewals go first, and only the {@code welcome} says whether they may keep their timeouts. */
-    @Override
-    public boolean awaitsWelcome() {
-        return expectsWelcome && reconnectedNanos.isPresent() && calls.hasRenewals();
-    }
-
     /** Handles the events of the connection. */
     private final class ConnectionEvents implements ConnectionListener {
         @Override
@@ -233,23 +219,21 @@ final class ReconnectingSocket implements CallSender.Link {
             member = connection.member();
             states.enter(ClientState.CONNECTED, Optional.empty());
             calls.startOver();
-            if (opened.future().isComplete()) {
-                reconnectedNanos = Optional.of(ticker.nanoTime());
-            } else {
+            boolean isFirst = !opened.future().isComplete();
+            if (isFirst) {
                 calls.onFirstConnection(ticker.nanoTime());
             }
             sender.sendBacklog();
             watcher.startAgain();
             opened.tryComplete();
-            if (!expectsWelcome || connection.announced().hasWelcome()) {
-                notifyReconnect();
+            if (!isFirst && connection.isUp()) { // A write may have ended the socket.
+                listeners.reconnected();
             }
         }
 
         @Override
-        public void welcomed() {
-            expectsWelcome = true;
-            notifyReconnect();
+        public void clusterChanged() {
+            listeners.clusterChanged();
         }
 
         @Override
@@ -298,25 +282,12 @@ final class ReconnectingSocket implements CallSender.Link {
         }
     }
 
-    private void notifyReconnect() {
-        if (reconnectedNanos.isPresent() && connection.isUp()) {
-            reconnectedNanos = Optional.empty();
-            sender.sendBacklog();
-            listeners.reconnected();
-        }
-    }
-
     private void scheduleTick() {
         tickTimer = Optional.of(timers.after(TICK_INTERVAL, () -> tick(ticker.nanoTime())));
     }
 
     private void tick(long nowNanos) {
         scheduleTick(); // First, so that the end of the link can cancel it, and an exception cannot.
-        if (reconnectedNanos
-                .filter(since -> nowNanos - since > WELCOME_TIMEOUT.toNanos())
-                .isPresent()) {
-            notifyReconnect();
-        }
         sender.move().tick(nowNanos);
         connection.tick(nowNanos);
         connection.checkResponses(calls, nowNanos);
@@ -337,9 +308,10 @@ final class ReconnectingSocket implements CallSender.Link {
 
     private String lastCloseReason() {
         return connection
-                .lastCloseReason()
-                .map(closeReason -> "; last failure: " + closeReason)
-                .orElse("");
+                        .lastCloseReason()
+                        .map(closeReason -> "; last failure: " + closeReason)
+                        .orElse("")
+                + connection.wrongAddress().map(where -> "; " + where).orElse("");
     }
 
     /**

@@ -24,6 +24,8 @@
  *       {@code cluster.beginAnew}, messages to entities, and changes of counters.
  *   <li>A renewal or a release queues behind at most {@value SendWindow#SIZE} calls of other kinds.
  *   <li>TLS and the header {@code Host} use the name in an address, whichever IP address is dialed.
+ *   <li>After the first welcome, no call goes to another cluster unless {@link OwnCluster} follows it. All
+ *       leases are reported lost before that. A socket without the subprotocol cannot be checked.
  *   <li>A discovered member is never less safe to talk to than the addresses that the user gave.
  *   <li>The client leaves a working member only with no call in flight, and over a socket that is open already.
  *   <li>A response counts only if it comes over the current socket, with two exceptions. A renewal may

@@ -52,7 +52,7 @@ final class BulkRenewalIT {
                 "renewals in bulk", () -> member.asked("lock.renewAll").size() > 1);
         assertThat(member.asked()).allMatch(request -> request.toBuffer().length() <= FRAME);
 
-        member.greet(socket -> {});
+        member.greet(socket -> FakeMember.say(socket, JsonObject.of("event", "welcome", "data", JsonObject.of())));
         member.close(1001);
         TestCluster.awaitUntil(
                 "a renewal of each",

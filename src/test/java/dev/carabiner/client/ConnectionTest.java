@@ -152,7 +152,7 @@ final class ConnectionTest {
         }
 
         @Override
-        public void welcomed() {}
+        public void clusterChanged() {}
 
         @Override
         public void onMessage(ServerMessage message) {}

@@ -11,9 +11,8 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
 import java.time.Duration;
 import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Holders renew their leases when they hear of a new socket, and should then know whether they can do so in bulk. */
 @ExtendWith(VertxExtension.class)
@@ -21,9 +20,8 @@ final class ReconnectIT {
     private static final JsonObject WELCOME =
             JsonObject.of("event", "welcome", "data", JsonObject.of("features", JsonArray.of("lock.renewAll")));
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void listeners_hearOfANewSocket_afterItsWelcomeOrASecond(boolean welcomesAgain, Vertx vertx) {
+    @Test
+    void listeners_hearOfANewSocket_afterItsWelcome(Vertx vertx) {
         FakeMember member = new FakeMember(vertx);
         member.echo();
         member.greet(socket -> FakeMember.say(socket, WELCOME));
@@ -31,18 +29,13 @@ final class ReconnectIT {
                 vertx, ClientOptions.of(member.url()).withSilence(Duration.ofSeconds(30)), (RandomGenerator) () -> 0L);
         TestCluster.await(link.open());
         var unused = TestCluster.await(link.call("lock.get", JsonObject.of()));
-        Promise<Boolean> waited = Promise.promise();
-        long beganNanos = System.nanoTime();
+        Promise<Boolean> offersBulk = Promise.promise();
         link.listeners()
-                .onReconnect(() -> waited.tryComplete(WelcomeDocument.offers(link.welcome(), "lock.renewAll")
-                        || System.nanoTime() - beganNanos > 1e9));
-        if (!welcomesAgain) {
-            member.greet(socket -> {});
-        }
+                .onReconnect(() -> offersBulk.tryComplete(WelcomeDocument.offers(link.welcome(), "lock.renewAll")));
 
         member.close(1001);
 
-        assertThat(TestCluster.await(waited.future())).isTrue();
+        assertThat(TestCluster.await(offersBulk.future())).isTrue();
         TestCluster.await(link.close());
     }
 }

@@ -36,6 +36,7 @@ public final class SimClient {
         socket.listeners().onDisconnect(link::disconnected);
         socket.listeners().onEvent(link::onEvent);
         socket.listeners().onReconnect(link::reconnected);
+        socket.listeners().onClusterChange(link::allLost);
         var unused = socket.open();
     }
 

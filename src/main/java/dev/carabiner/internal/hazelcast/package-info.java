@@ -3,7 +3,7 @@
  * application. No other package uses Hazelcast.
  *
  * <p>May use {@code config}, {@code base.log}, {@code base.text}, {@code ports}, {@code client},
- * {@code remote},
+ * {@code remote}, {@code protocol},
  * {@code consensus.host}, {@code vertx}, {@code mesh}, {@code tls}, Vert.x and Hazelcast.
  *
  * <p>Entry classes: {@link HazelcastCluster}, which applications use as

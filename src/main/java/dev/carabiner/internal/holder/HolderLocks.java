@@ -403,6 +403,11 @@ public final class HolderLocks implements Locks, ScopedLocks {
         }
 
         @Override
+        public void allLost() {
+            context.run(() -> List.copyOf(held.values()).forEach(lease -> lease.lose(Lease.Loss.GONE)));
+        }
+
+        @Override
         public void changed(String lock) {
             watches.changed(lock);
         }

@@ -27,6 +27,10 @@ public record ClusterIdentity(String name, Optional<String> id) {
         return name.equals(other.name) && (id.isEmpty() || other.id.isEmpty() || id.equals(other.id));
     }
 
+    public ClusterIdentity withoutId() {
+        return new ClusterIdentity(name, Optional.empty());
+    }
+
     @Override
     public String toString() {
         return name + id.map(known -> " (id " + known + ")").orElse("");

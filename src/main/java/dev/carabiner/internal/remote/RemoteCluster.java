@@ -11,6 +11,7 @@ import dev.carabiner.internal.lock.shareddata.MemberLocks;
 import dev.carabiner.internal.lock.shareddata.QueueingLockProvider;
 import dev.carabiner.internal.lock.shareddata.SharedDataLocks;
 import dev.carabiner.internal.ports.LockProvider;
+import dev.carabiner.internal.protocol.ClusterIdentity;
 import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.values.LockName;
 import dev.carabiner.internal.vertx.CallerPromise;
@@ -59,7 +60,7 @@ public final class RemoteCluster {
         }
 
         @Override
-        public Future<Void> approve(String cluster) {
+        public Future<Void> approve(ClusterIdentity cluster) {
             return choice.choose(cluster);
         }
     }
@@ -72,7 +73,7 @@ public final class RemoteCluster {
         context.put(ClientOwner.class, owner);
         return CallerPromise.call(vertx, context, () -> CarabinerClient.connect(vertx, settings.client())
                 .map(client -> new RemoteCluster(context, settings, client, owner))
-                .onSuccess(RemoteCluster::watchFirstConnection));
+                .onSuccess(RemoteCluster::watchConnection));
     }
 
     private RemoteCluster(Context context, RemoteSettings settings, CarabinerClient client, Owner owner) {
@@ -83,7 +84,8 @@ public final class RemoteCluster {
         this.locks = owner.locks.orElseThrow();
     }
 
-    private void watchFirstConnection() {
+    private void watchConnection() {
+        choice.watch(() -> client.state() == ClientState.CONNECTED);
         Runnable check = () -> {
             if (client.state() == ClientState.CONNECTED) {
                 connected.tryComplete(true);
@@ -143,9 +145,9 @@ public final class RemoteCluster {
                 .orElse(health));
     }
 
-    /** See {@link ClusterChoice#onMerged}. */
+    /** See {@link ClusterChoice#compareSoon}. */
     public void onMerged() {
-        Contexts.run(context, choice::onMerged, () -> {});
+        Contexts.run(context, choice::compareSoon, () -> {});
     }
 
     /** Refuses all further calls. The locks that are held stay, because their work may still run. */

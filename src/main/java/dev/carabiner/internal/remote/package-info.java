@@ -8,7 +8,7 @@
  * <p>Entry class: {@link RemoteCluster}.
  *
  * <p>Invariant: the processes of one Hazelcast cluster take their locks and counters from one
- * cluster, provided that clusters have different names ({@link ClusterChoice}).
+ * cluster ({@link ClusterChoice}). Where a process or a node runs 0.5.0, the clusters need different names.
  */
 @NullMarked
 @CheckReturnValue

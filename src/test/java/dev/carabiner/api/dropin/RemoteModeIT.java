@@ -6,6 +6,8 @@ import static dev.carabiner.cluster.TestCluster.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.hazelcast.map.IMap;
+import com.hazelcast.core.HazelcastInstance;
 import dev.carabiner.Carabiner;
 import dev.carabiner.ReleasedJar;
 import dev.carabiner.TestAuthority;
@@ -47,6 +49,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests applications with {@code remote.members}. */
 final class RemoteModeIT {
@@ -202,16 +205,18 @@ final class RemoteModeIT {
         }
     }
 
-    @Test
-    void application_whoseAddressesLeadToAnotherCluster_takesNothingUntilTheOthersHaveLeft() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void application_whoseAddressesLeadToAnotherCluster_takesNothingUntilTheOthersHaveLeft(boolean sameName)
+            throws Exception {
+        String name = ClusterMember.of(node.member(0).vertx()).clusterName();
         Vertx first = applications.start(new CarabinerClusterManager(
                 applications.instance(0), meshApart().with(remote(node))));
         assertThat(await(count(first))).isEqualTo(1);
-        try (ThreeMembers other = ThreeMembers.start(1, 0, Map.of())) {
+        try (ThreeMembers other = ThreeMembers.start(1, 0, sameName ? Map.of("cluster.name", name) : Map.of())) {
             CarabinerClusterManager manager = applications.manager(1, remote(other));
             Vertx second = applications.start(manager);
-            String expected =
-                    "(expected: " + ClusterMember.of(node.member(0).vertx()).clusterName();
+            String expected = "(expected: " + name;
 
             awaitHealth(manager, Status.DOWN, expected);
             assertThatThrownBy(() -> await(lock(second, 100))).hasMessageContaining(expected);
@@ -221,6 +226,51 @@ final class RemoteModeIT {
             awaitHealth(manager, Status.UP, "");
             await(lock(second, 30_000)).release();
             await(second.close());
+        }
+    }
+
+    @Test
+    void newcomer_thatMissedTheChoiceOfAnother_givesWayOnceThatEntryIsRestored() throws Exception {
+        HazelcastInstance hazelcast = applications.instance(0);
+        CarabinerClusterManager first = new CarabinerClusterManager(hazelcast, meshApart().with(remote(node)));
+        assertThat(await(count(applications.start(first)))).isEqualTo(1);
+        try (ThreeMembers other = ThreeMembers.start(1, 0, Map.of())) {
+            CarabinerClusterManager newcomer = applications.manager(1, remote(other));
+            await(other.member(0).close());
+            Vertx vertx = applications.start(newcomer);
+            IMap<String, Object> entries = hazelcast.getMap("__vertx.nodeInfo");
+            entries.lock(first.getNodeId()); // Holds up the repair.
+            entries.delete(first.getNodeId());
+            other.restart(0);
+            awaitHealth(newcomer, Status.UP, "");
+
+            entries.unlock(first.getNodeId());
+
+            awaitHealth(newcomer, Status.DOWN, "(expected: ");
+            assertThatThrownBy(() -> await(lock(vertx, 100))).hasMessageContaining("(expected: ");
+            awaitHealth(first, Status.UP, "");
+        }
+    }
+
+    @Test
+    void applications_followARestartInMemory_together() throws Exception {
+        try (ThreeMembers inMemory = ThreeMembers.start(1, 0, Map.of());
+                Warnings warnings = Warnings.open()) {
+            Vertx first = applications.start(applications.manager(0, remote(inMemory)));
+            Vertx second = applications.start(applications.manager(1, remote(inMemory)));
+            assertThat(await(lock(first, 30_000))).isNotNull();
+            assertThat(await(count(second))).isEqualTo(1);
+            Future<Lock> waiting = lock(second, 120_000);
+
+            await(inMemory.member(0).close());
+            inMemory.restart(0);
+
+            await(waiting).release();
+            await(lock(first, 30_000)).release();
+            assertThat(List.of(await(count(first)), await(count(second)))).containsExactly(1L, 2L);
+            assertThat(warnings.with("was lost while held: its cluster is gone"))
+                    .hasSize(1);
+            assertThat(warnings.with("takes no lock")).isEmpty();
         }
     }
 

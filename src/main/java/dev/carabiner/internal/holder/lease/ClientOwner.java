@@ -1,5 +1,6 @@
 package dev.carabiner.internal.holder.lease;
 
+import dev.carabiner.internal.protocol.ClusterIdentity;
 import io.vertx.core.Future;
 
 /**
@@ -12,8 +13,8 @@ public interface ClientOwner {
     void takeLink(HolderContext context, LockLink link);
 
     /**
-     * Decides whether the client may use a member of the cluster with this name. The client sends no
+     * Decides whether the client may use a member of this cluster. The client sends no
      * call before this has succeeded, and leaves the member if it fails.
      */
-    Future<Void> approve(String cluster);
+    Future<Void> approve(ClusterIdentity cluster);
 }

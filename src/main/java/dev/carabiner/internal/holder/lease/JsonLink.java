@@ -234,6 +234,11 @@ public final class JsonLink implements LockLink {
         listener.disconnected();
     }
 
+    /** Reports, on the holder's context, that calls go to another cluster from now on. */
+    public void allLost() {
+        listener.allLost();
+    }
+
     /** Reports, on the holder's context, that calls go over another socket now. */
     public void reconnected() {
         reconnecting = false;

@@ -116,6 +116,9 @@ public interface LockLink {
         /** A lease has ended. {@code reason} is that of the operator who broke it, or empty. */
         void lost(String leaseId, long token, Lease.Loss how, String reason);
 
+        /** Requests go to another cluster from now on, which has none of the leases. */
+        default void allLost() {}
+
         default void changed(String lock) {}
 
         /** An {@link Outage} has begun. */

@@ -158,6 +158,11 @@ public final class SharedDataLocks implements MemberLocks {
         }
 
         @Override
+        public void allLost() {
+            context.run(() -> List.copyOf(held.values()).forEach(lock -> lock.lost("its cluster is gone")));
+        }
+
+        @Override
         public void disconnected() {
             context.run(flow.overdue()::onDisconnected);
         }
