@@ -25,11 +25,27 @@ function socketUrl(url) {
   return base.href;
 }
 
+/**
+ * @param {string[]} urls that a member has listed
+ * @returns {string[]} the WebSocket URLs of those that this runtime can read
+ */
+export function listedUrls(urls) {
+  return urls.flatMap(url => {
+    try {
+      return [socketUrl(url)];
+    } catch {
+      return [];
+    }
+  });
+}
+
 /** Where the members are, and which one comes next. */
 export class Addresses {
   #own;
   /** @type {string[]} */
   #learned = [];
+  /** @type {string[]} The same, with those that have failed since. */
+  #everLearned = [];
   #tried = 0;
   #at;
   #discovers;
@@ -50,6 +66,10 @@ export class Addresses {
 
   get current() {
     return this.#all[this.#at % this.#all.length];
+  }
+
+  get given() {
+    return [...this.#own];
   }
 
   get isLearned() {
@@ -75,16 +95,24 @@ export class Addresses {
 
   /**
    * Adds the members that a member has named, except those that a page of this kind could not reach.
-   * @param {string[]} urls
+   * @param {string[]} urls from `listedUrls`
    */
   learn(urls) {
     if (this.#discovers) {
       const here = this.current;
       const secure = this.#own.some(url => url.startsWith('wss:'));
-      this.#learned = urls.map(socketUrl)
-        .filter(url => !this.#own.includes(url) && (!secure || url.startsWith('wss:')));
+      this.#learned = urls.filter(url => !this.#own.includes(url) && (!secure || url.startsWith('wss:')));
       this.moveTo(here);
+      this.#everLearned = [...this.#learned];
     }
+  }
+
+  /** @returns {string[]} all addresses. The learned ones that have failed are among them again */
+  recall() {
+    const here = this.current;
+    this.#learned = [...this.#everLearned];
+    this.moveTo(here);
+    return this.#all;
   }
 
   /** @param {string} url of the socket that the client uses now */

@@ -270,6 +270,8 @@ export type State = 'connecting' | 'unauthenticated' | 'connected' | 'closed';
 export interface Welcome {
   member: string;
   cluster: string;
+  /** Tells clusters of one name apart. Members up to 0.5.0 omit it. */
+  clusterId?: string;
   voters: string[];
   ttl: { default: number; min: number; max: number };
   wait: { max: number };

@@ -86,6 +86,7 @@ export class Client {
     this.#link = new Link(addresses, options, clock, this.#alarms, {
       identified: ({ subject, scopes, expires }) => (this.identity = { subject, scopes, expires }),
       up: welcome => this.#up(welcome),
+      followed: () => [...this.#context.leases].forEach(lease => lease.lose('gone')),
       tick: now => this.#context.acquisitions.forEach(acquisition => acquisition.giveUpIfLate(now)),
       event: (name, data) => this.#heard(name, data),
       state: (state, error) => this.#enter(state, error),

@@ -1,6 +1,8 @@
 /** The connection to the members, over one WebSocket after another. */
 
+import { listedUrls } from './addresses.js';
 import { badRequest, CarabinerError, unavailable } from './base.js';
+import { OwnCluster } from './cluster.js';
 import { Deadlines, FAILOVER_TIMEOUT, failUnanswered } from './deadlines.js';
 import { SlowDials } from './dials.js';
 import { AT_MOST_ONCE, DrainingCalls } from './draining.js';
@@ -8,7 +10,9 @@ import { FailoverPolicy, RENEW_TIMEOUT } from './failover.js';
 import { exactly, parseWithBigInts, unmarkNumbers } from './json.js';
 import { Pauses } from './pauses.js';
 import { CredentialRefusals } from './refusals.js';
+import { ClusterSearch } from './search.js';
 import { Silence } from './silence.js';
+import { warnOnce } from './trouble.js';
 import { SendWindow } from './window.js';
 
 const SUBPROTOCOL = 'carabiner.v1';
@@ -54,6 +58,9 @@ export class Link {
   #alarms;
   #clock;
   #addresses;
+  #cluster;
+  /** @type {ClusterSearch | null} The last one. It runs while the present socket leads to another cluster. */
+  #search = null;
   #user;
   #socket = null;
   #up = false;
@@ -90,13 +97,14 @@ export class Link {
   #ended = null;
   #state = 'connecting';
 
-  /** @param user what to tell: identified(answer), up(welcome), tick(now), event(name, data), state(state, error) */
+  /** @param user what to tell: identified(answer), up(welcome), followed(), tick(now), event(name, data), state(state, error) */
   constructor(addresses, options, clock, alarms, user) {
     this.#options = options;
     this.#clock = clock;
     this.#alarms = alarms;
     this.#user = user;
     this.#addresses = addresses;
+    this.#cluster = new OwnCluster(addresses.given);
     this.#slowDials = new SlowDials(alarms, closeEarly);
     this.#connect();
     this.#watch();
@@ -128,7 +136,7 @@ export class Link {
   noResponse() {
     return unavailable(this.#state === 'unauthenticated' && this.#refused
       ? `a member has refused the credential: ${this.#refused.message}`
-      : 'no member responded in time');
+      : ['no member responded in time', ...this.#cluster.warnings].join('; '));
   }
 
   /**
@@ -233,10 +241,9 @@ export class Link {
     if (this.#ended) {
       return;
     }
-    const WebSocket = this.#options.WebSocket ?? globalThis.WebSocket;
     let socket;
     try {
-      socket = new WebSocket(this.#addresses.current, [SUBPROTOCOL, LEAVING_SUBPROTOCOL, MEMBERS_SUBPROTOCOL]);
+      socket = this.#open(this.#addresses.current);
     } catch (refused) {
       // The rules of the page forbid this address, and will not change.
       const failure = unavailable(`${this.#addresses.current}: ${refused.message}`);
@@ -247,12 +254,7 @@ export class Link {
       }
       return;
     }
-    this.#socket = socket;
-    this.#isSocketRefused = false;
-    socket.onmessage = ({ data }) => this.#hear(socket, data);
-    socket.onclose = ({ code, reason }) => this.#closed(socket, code, reason);
-    // Node 22 fires no close after a failed connect. Where one follows, it comes first, and its code counts.
-    socket.onerror = () => this.#alarms.after(0, () => this.#closed(socket, 1006, 'the connection failed'));
+    this.#listenTo(socket);
     this.#limitWelcome();
     // A member that the client has abandoned may be nearer than the healthy ones, and win each race.
     if (this.#addresses.hasUntried && !this.#left) {
@@ -261,6 +263,22 @@ export class Link {
         this.#connect();
       });
     }
+  }
+
+  /** @param {string} url */
+  #open(url) {
+    const WebSocket = this.#options.WebSocket ?? globalThis.WebSocket;
+    return new WebSocket(url, [SUBPROTOCOL, LEAVING_SUBPROTOCOL, MEMBERS_SUBPROTOCOL]);
+  }
+
+  /** @param {WebSocket} socket becomes the present one */
+  #listenTo(socket) {
+    this.#socket = socket;
+    this.#isSocketRefused = false;
+    socket.onmessage = ({ data }) => this.#hear(socket, data);
+    socket.onclose = ({ code, reason }) => this.#closed(socket, code, reason);
+    // Node 22 fires no close after a failed connect. Where one follows, it comes first, and its code counts.
+    socket.onerror = () => this.#alarms.after(0, () => this.#closed(socket, 1006, 'the connection failed'));
   }
 
   /** @param {WebSocket} socket has brought a message. Of overlapping dials, the first that does so wins */
@@ -316,10 +334,12 @@ export class Link {
       if (data.authenticated === false) {
         this.#authenticate(this.#socket);
       }
-    } else if (name === 'welcome') {
+    } else if (name === 'welcome' && this.#cluster.matches(data)) {
       this.#welcomed(data);
-    } else if (name === 'members') {
-      this.#addresses.learn(data.members ?? []);
+    } else if (name === 'welcome') {
+      this.#metOtherCluster({ url: this.#addresses.current, socket: this.#socket, welcome: data });
+    } else if (name === 'members' && this.#up) {
+      this.#learn(data);
     } else if (name === 'leaving' && Array.isArray(data.begun)) {
       this.#drain(this.#socket, new Set(data.begun));
     } else if (name !== 'ping') {
@@ -524,8 +544,53 @@ export class Link {
     }
   }
 
+  /** @param {import('./search.js').FoundMember} member */
+  #metOtherCluster(member) {
+    const cluster = this.#cluster;
+    warnOnce(cluster.foundOther(member, this.#clock.now()));
+    const urls = this.#addresses.recall();
+    if (!cluster.mayFollow) {
+      this.#endSearch(undefined); // A search would only add failing dials, after which browsers delay the next ones.
+      return;
+    }
+    this.#cancelTimeout();
+    const { credential = null } = this.#options;
+    const context = { clock: this.#clock, alarms: this.#alarms, cluster, open: url => this.#open(url), close: closeEarly };
+    this.#search = new ClusterSearch(context, member, found => this.#endSearch(found));
+    this.#search.start(urls, typeof credential === 'function' ? this.#credential : credential);
+  }
+
+  /** @param {import('./search.js').FoundMember | undefined} member with which to go on */
+  #endSearch(member) {
+    if (!member) {
+      this.#leave('it leads to another cluster');
+      return;
+    }
+    const first = this.#socket;
+    this.#listenTo(member.socket);
+    this.#silence.heard(this.#clock.now());
+    if (member.socket !== first) {
+      closeEarly(first);
+      this.#addresses.moveTo(member.url);
+      this.#hearEvent('hello', member.hello ?? {}); // Authenticates again, to learn the identity and its expiry.
+    }
+    if (!this.#cluster.matches(member.welcome)) {
+      console.error('%s', this.#cluster.follow(member.welcome));
+      this.#user.followed();
+    }
+    this.#welcomed(member.welcome);
+  }
+
+  /** @param {{members?: string[]}} listing */
+  #learn({ members }) {
+    const urls = listedUrls(members ?? []);
+    this.#cluster.listed(urls);
+    this.#addresses.learn(urls);
+  }
+
   #welcomed(welcome) {
     this.#cancelTimeout();
+    this.#cluster.foundOwn({ url: this.#addresses.current, welcome });
     this.#up = true;
     this.#marksLostQuorum = welcome.features?.includes('cluster.health') ?? false;
     this.#lastUrl = this.#addresses.current;
@@ -535,7 +600,7 @@ export class Link {
     this.#openedAt = this.#clock.now();
     this.#takesTimeouts = welcome.features?.includes(RENEW_TIMEOUT) ?? false;
     this.#failover = new FailoverPolicy(this.#takesTimeouts ? () => this.#sendPing('cluster.health') : null);
-    this.#addresses.learn(welcome.members ?? []);
+    this.#learn(welcome);
     for (const [id, call] of [...this.#calls]) {
       if (call.op !== 'auth') {
         this.#present(id, call);
@@ -571,6 +636,7 @@ export class Link {
       return;
     }
     this.#slowDials.cancelTaking();
+    this.#search?.cancel();
     const wasUp = this.#up;
     const why = unavailable(`the connection to ${this.#addresses.current} has ended: ${reason || `code ${code}`}`);
     this.#socket = null;
@@ -739,6 +805,7 @@ export class Link {
       return;
     }
     this.#ended = failure;
+    this.#search?.cancel();
     this.#slowDials.closeAll();
     this.#up = false;
     this.#window = null;

@@ -101,6 +101,8 @@ export class Members {
   frame = 65_536;
   authenticated = true;
   welcome = WELCOME;
+  /** What the welcome of a host says otherwise. */
+  welcomes = {};
   accepts = true;
   /** The hosts that refuse connections as Node 22 reports it: with `error`, and no `close`. */
   dead = [];
@@ -118,6 +120,7 @@ export class Members {
         this.protocols = protocols;
         members.sockets.push(this);
         if (members.dead.includes(new URL(url).hostname)) {
+          this.readyState = 3;
           queueMicrotask(() => this.onerror?.({}));
         } else if (new URL(url).hostname in members.delays) {
           setTimeout(() => this.readyState === 0 && this.#open(), members.delays[new URL(url).hostname]);
@@ -130,7 +133,7 @@ export class Members {
         this.readyState = 1;
         this.say({ event: 'hello', data: { frame: members.frame, ping: 20_000, authenticated: members.authenticated } });
         if (members.authenticated) {
-          this.say({ event: 'welcome', data: members.welcome });
+          this.say({ event: 'welcome', data: { ...members.welcome, ...members.welcomes[new URL(this.url).hostname] } });
         }
       }
 

@@ -109,6 +109,14 @@ final class JavaScriptClientIT {
         }
     }
 
+    @Test
+    void client_besideASecondClusterOfItsName_keepsToItsOwnAndFollowsItsRestart() throws Exception {
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        String jar = Path.of("target/carabiner.jar").toAbsolutePath().toString();
+
+        assertPasses(JavaScript.start("--experimental-websocket", "two-clusters.js", java, jar));
+    }
+
     private static void assertPasses(Process program) throws Exception {
         try (BufferedReader lines = program.inputReader()) {
             List<String> output = lines.lines().toList();
