@@ -32,7 +32,10 @@ class ScriptedMember:
     def __init__(self, script, others=()):
         self.script = script
         self.features = ["cluster.health", "renew.timeout", "lock.renewAll"]
+        self.welcome = {}  # What the welcome says otherwise. With None, there is none.
+        self.refuses = False
         self.connections = 0
+        self.sockets = set()  # The open ones.
         self._others = [other.url for other in others]
         self._requests = []
         self._server = serve(self._serve, "127.0.0.1", 0, subprotocols=["carabiner.v1"], ping_interval=None)
@@ -49,17 +52,40 @@ class ScriptedMember:
             if request["op"] == op:
                 self._respond(socket, request, script)
 
+    def restart(self, welcome):
+        """Drops all sockets. The next ones get this welcome."""
+        self.welcome, self.refuses = welcome, False
+        self._drop_sockets()
+
+    def stop(self):
+        """Drops all sockets, and the next ones too."""
+        self.refuses = True
+        self._drop_sockets()
+
     def close(self):
         self._server.shutdown()
         self._thread.join()
 
+    def _drop_sockets(self):
+        for socket in list(self.sockets):
+            socket.close()
+
     def _serve(self, socket):
         self.connections += 1
+        self.sockets.add(socket)
+        try:
+            if not self.refuses:
+                self._converse(socket)
+        finally:
+            self.sockets.remove(socket)
+
+    def _converse(self, socket):
         limits = {"ttl": {"min": 100, "max": 86_400_000}, "wait": {"max": 3_600_000}}
         welcome = {"cluster": "test", "members": self._others, "features": self.features, **limits}
         with suppress(ConnectionClosed):
             socket.send(json.dumps({"event": "hello", "data": {"frame": 65536, "authenticated": True}}))
-            socket.send(json.dumps({"event": "welcome", "data": welcome}))
+            if self.welcome is not None:
+                socket.send(json.dumps({"event": "welcome", "data": welcome | self.welcome}))
             for request in map(json.loads, socket):
                 self._requests.append((socket, request))
                 self._respond(socket, request, self.script)

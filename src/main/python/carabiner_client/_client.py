@@ -7,6 +7,7 @@ import queue
 from contextlib import AbstractAsyncContextManager, AbstractContextManager
 from typing import TYPE_CHECKING, Any
 
+from ._cluster import OwnCluster
 from ._engine import Engine
 from ._errors import CarabinerError, HeldError, Outcome, client_closed
 from ._lease import AsyncLockBlock, Lease, LockBlock
@@ -44,6 +45,7 @@ class Client:
         self._engines: dict[tuple[int, int], Engine] = {}  # By process.
         self._closed = False
         self._settings = Settings(addresses, credential, tls, holder, discover)
+        self._cluster = OwnCluster(self._settings.addresses)  # Here, so that a forked child keeps to it too.
 
     def lock(
         self, name: str, *, ttl: Seconds = 30, wait: Seconds | None = None, **options: Unpack[LockOptions]
@@ -109,7 +111,7 @@ class Client:
 
     def _engine(self) -> Engine:
         process = this_process()
-        engine = self._engines.get(process) or self._engines.setdefault(process, Engine(self._settings))
+        engine = self._engines.get(process) or self._engines.setdefault(process, Engine(self._settings, self._cluster))
         if self._closed:
             raise client_closed()
         return engine

@@ -7,8 +7,9 @@ from collections.abc import Callable, Coroutine
 from socket import SOCK_STREAM, getaddrinfo
 from typing import Any, TypeVar
 
-from ._errors import AccessError, CarabinerError, failure
-from ._runtime import chance, off_loop
+from ._cluster import Answer, OwnCluster
+from ._errors import AccessError, CarabinerError, Json, failure
+from ._runtime import chance, log, now, off_loop
 from ._settings import Address
 from ._socket import Socket, connection_failure
 
@@ -24,22 +25,43 @@ _RETURN_DELAY = 1.0  # The same before the member that the client has just left,
 class Round:
     """Owned by the client's thread."""
 
-    def __init__(self, given: list[Address], cluster: str | None, token: str | None, tls: ssl.SSLContext | None):
+    def __init__(
+        self,
+        given: list[Address],
+        cluster: OwnCluster,
+        open_sockets: set[Socket],
+        token: str | None,
+        tls: ssl.SSLContext | None,
+    ) -> None:
         self._given = given
         self._cluster = cluster
+        self._open_sockets = open_sockets
         self._token = token
         self._tls = tls
         self._failures: list[CarabinerError] = []
         self._accepted = False  # Whether a member has taken the credential, even if it is still joining.
+        self._others: dict[Answer, Socket] = {}  # Members of other clusters. They wait for the end of the round.
+        self._has_silent = False
+        self._is_over = False
 
     async def run(self, addresses: list[Address], left: Address | None) -> Socket:
-        """Raises an `AccessError` if every member that it has reached has refused the client."""
+        """Returns a socket to the own cluster, or else to one that the client is to follow.
+
+        Raises an `AccessError` if every member that it has reached has refused the client.
+        """
         attempts: list[tuple[float, Attempt]] = [
             (_RETURN_DELAY if address == left else _OVERLAP_DELAY, functools.partial(self._dial_host, address))
             for address in sorted(addresses, key=lambda address: address == left)
         ]
-        if socket := await _first_of(attempts):
-            return socket
+        try:
+            if socket := await _first_of(attempts):
+                return socket
+            if chosen := self._cluster.choose(list(self._others), now(), has_silent=self._has_silent):
+                return self._others.pop(chosen)
+        finally:
+            self._is_over = True
+            for other in self._others.values():
+                other.close()
         refusal = next((error for error in self._failures if isinstance(error, AccessError)), None)
         if refusal and not self._accepted:
             raise refusal
@@ -50,24 +72,30 @@ class Round:
             lookup = off_loop(lambda: getaddrinfo(address.host, address.port, type=SOCK_STREAM))
             found = await asyncio.wait_for(lookup, _LOOKUP_TIMEOUT)
         except (OSError, asyncio.TimeoutError) as error:
+            self._has_silent |= isinstance(error, asyncio.TimeoutError)
             self._failures.append(failure("unavailable", f"{address}: cannot resolve its name: {error!r}"))
             return None
         ips = list({str(entry[4][0]) for entry in found})
         chance.shuffle(ips)
-        socket = await _first_of([(_OVERLAP_DELAY, functools.partial(self._dial, address, ip)) for ip in ips])
-        if socket:
-            socket.has_siblings = len(ips) > 1
-        return socket
+        dial = functools.partial(self._dial, address, has_siblings=len(ips) > 1)
+        return await _first_of([(_OVERLAP_DELAY, functools.partial(dial, ip)) for ip in ips])
 
-    async def _dial(self, address: Address, ip: str) -> Socket | None:
-        socket = Socket(address)
+    async def _dial(self, address: Address, ip: str, *, has_siblings: bool) -> Socket | None:
+        socket = Socket(address, ip)
+        socket.has_siblings = has_siblings
+        self._open_sockets.add(socket)
+        socket.closed.add_done_callback(lambda _: self._open_sockets.discard(socket))
         try:
-            await asyncio.wait_for(self._open(socket, ip), _DIAL_TIMEOUT)
-            return socket
+            await asyncio.wait_for(self._open(socket), _DIAL_TIMEOUT)
+            if self._is_over or self._cluster.matches(socket.answer.cluster):
+                return socket  # `_first_of` closes one that comes too late.
+            self._keep_waiting(socket)
+            return None
         except asyncio.CancelledError:
             socket.close()
             raise
         except asyncio.TimeoutError:
+            self._has_silent = True
             error = failure("unavailable", f"{address}: no welcome within {_DIAL_TIMEOUT} s")
         except CarabinerError as refused:
             error = refused
@@ -79,11 +107,23 @@ class Round:
         self._failures.append(error if counts else failure("unavailable", error.message))
         return None
 
-    async def _open(self, socket: Socket, ip: str) -> None:
+    def _keep_waiting(self, other: Socket) -> None:
+        def on_event(name: str, data: Json) -> None:
+            if name == "members":  # After a restart, members join while the round goes on.
+                other.welcome.result().update(data)
+
+        warning = self._cluster.warning(other.answer)
+        if self._cluster.found_other(other.answer, now()):
+            log.warning("%s", warning)
+        self._failures.append(failure("unavailable", warning))
+        self._others[other.answer] = other
+        other.on_event = on_event
+
+    async def _open(self, socket: Socket) -> None:
         address = socket.address
         tls, name = (self._tls, address.host.rstrip(".")) if address.secure else (None, None)
         loop = asyncio.get_running_loop()
-        await loop.create_connection(lambda: socket, ip, address.port, ssl=tls, server_hostname=name)
+        await loop.create_connection(lambda: socket, socket.ip, address.port, ssl=tls, server_hostname=name)
         if not (await _unless_closed(socket, socket.hello))["authenticated"]:
             if self._token is None:
                 raise failure("unauthenticated", f"{address} requires a credential")
@@ -92,9 +132,7 @@ class Round:
                 raise failure(identity.code, f"{address}: {identity.message}")
             socket.identity = identity
         self._accepted = True
-        welcome = await _unless_closed(socket, socket.welcome)
-        if welcome["cluster"] != self._cluster and address not in self._given:
-            raise failure("unavailable", f"{address} is now a member of another cluster")
+        await _unless_closed(socket, socket.welcome)
 
 
 async def _unless_closed(socket: Socket, future: asyncio.Future[T]) -> T:

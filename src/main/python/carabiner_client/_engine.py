@@ -11,6 +11,7 @@ from collections.abc import Callable, Coroutine
 from socket import gethostname
 from typing import Any
 
+from ._cluster import OwnCluster
 from ._errors import CarabinerError, Json, Outcome, client_closed, failure
 from ._holder import Holder, LeaseState
 from ._link import Link
@@ -31,7 +32,7 @@ _running: set[Engine] = set()
 class Engine:
     """Any thread may call the public methods. Their callbacks run on the client's thread."""
 
-    def __init__(self, settings: Settings) -> None:
+    def __init__(self, settings: Settings, cluster: OwnCluster) -> None:
         self._process = this_process()
         self._display_name = settings.holder or f"{gethostname()}:{os.getpid()}"
         self._mailbox = Mailbox()
@@ -40,7 +41,7 @@ class Engine:
         self._closed = False
         self._thread_id: int | None = None
         # Owned by the client's thread.
-        self._link = Link(settings)
+        self._link = Link(settings, cluster, self._lose_all)
         self._renewals = Renewals()
         self._holders: dict[LeaseState, Holder] = {}
         self._tasks: dict[Requester, asyncio.Task[None]] = {}
@@ -169,6 +170,10 @@ class Engine:
         task = self._tasks[requester] = asyncio.create_task(work)
         task.add_done_callback(ended)
         return task
+
+    def _lose_all(self) -> None:
+        for holder in self._holders.values():
+            holder.on_other_cluster()
 
     def _report_loss(self, state: LeaseState) -> None:
         async def report() -> None:

@@ -85,6 +85,11 @@ class Holder(Requester):
             self._lose("it was never released, and is left to expire")
         self.release()
 
+    def on_other_cluster(self) -> None:
+        """The client has followed another cluster. A wait goes on there."""
+        if self._state.token:
+            self._lose("the client now uses another cluster")
+
     async def run(self, tell: Callable[[CarabinerError | None], None], on_loss: Callable[[], None]) -> None:
         try:
             socket = await self._acquire()

@@ -2,11 +2,13 @@
 
 import asyncio
 import contextlib
+import functools
 import math
 import time
 from collections.abc import Callable
 from datetime import datetime
 
+from ._cluster import OwnCluster
 from ._dial import Round
 from ._errors import AccessError, CarabinerError, Json, failure
 from ._failover import TICK_INTERVAL
@@ -23,7 +25,7 @@ _DISCOVERY_LIMIT = 64
 class Link:
     """Owned by the client's thread."""
 
-    def __init__(self, settings: Settings) -> None:
+    def __init__(self, settings: Settings, cluster: OwnCluster, on_follow: Callable[[], None]) -> None:
         self.socket: Socket | None = None
         self.open_sockets: set[Socket] = set()
         self.failure = failure("unavailable", f"no response from {', '.join(map(str, settings.addresses))}")
@@ -35,7 +37,8 @@ class Link:
         self._needed = asyncio.Event()
         self._settings = settings
         self._discovered: list[Address] = []
-        self._cluster: str | None = None
+        self._cluster = cluster
+        self._on_follow = on_follow
         self._secrets = Secrets(settings)
         self._in_outage = False
 
@@ -70,7 +73,7 @@ class Link:
     async def _connect(self, left: Address | None) -> Socket | None:
         given, read_at = self._settings.addresses, now()
         try:
-            attempts = Round(given, self._cluster, *await self._secrets.current())
+            attempts = Round(given, self._cluster, self.open_sockets, *await self._secrets.current())
             read_at = self._secrets.read_at
             socket = await attempts.run(chance.sample(given, len(given)) + self._discovered, left)
         except CarabinerError as error:
@@ -86,13 +89,14 @@ class Link:
 
     async def _use(self, socket: Socket) -> None:
         log.debug("connected to %s", socket.address)
+        if not self._cluster.matches(socket.answer.cluster):
+            log.error("%s", self._cluster.follow(socket.answer.cluster))
+            self._on_follow()
+        self._cluster.found_own(socket.answer)
         self.socket = socket
         if self.served_at == -math.inf:
             self.served_at = now()
-        self.open_sockets.add(socket)
-        socket.closed.add_done_callback(lambda _: self.open_sockets.remove(socket))
-        socket.on_event = self._on_event
-        self._cluster = socket.welcome.result()["cluster"]
+        socket.on_event = functools.partial(self._on_event, socket)
         self._discover(socket, socket.welcome.result())
         self._wake_users()
         refreshing = asyncio.create_task(self._refresh_credential(socket))
@@ -106,17 +110,18 @@ class Link:
         for wake in self._users:
             wake()
 
-    def _on_event(self, name: str, data: Json) -> None:
+    def _on_event(self, socket: Socket, name: str, data: Json) -> None:
         if name == "lock.lost" and (listener := self.loss_listeners.get(data["leaseId"])):
             listener(data["token"])
-        elif name == "members" and self.socket:
-            self._discover(self.socket, data)
+        elif name == "members" and socket is self.socket:  # An abandoned one may lead to the former cluster.
+            self._discover(socket, data)
 
     def _discover(self, socket: Socket, data: Json) -> None:
         named = {socket.address}
         for url in data.get("members", [])[:_DISCOVERY_LIMIT]:
             with contextlib.suppress(ValueError):
                 named.add(Address.parse(url))
+        self._cluster.listed(named)
         named.difference_update(self._settings.addresses)
         self._discovered = [member for member in named if self._settings.may_discover(member, socket.address)]
         chance.shuffle(self._discovered)

@@ -18,6 +18,7 @@ from websockets.protocol import State
 from websockets.typing import Subprotocol
 from websockets.uri import parse_uri
 
+from ._cluster import Answer, Identity
 from ._errors import CarabinerError, Json, Outcome, failure, parse_failure
 from ._failover import FailoverPolicy
 from ._runtime import log, now, settle
@@ -46,9 +47,10 @@ def connection_failure(address: Address, cause: Exception | None) -> CarabinerEr
 class Socket(asyncio.Protocol):
     """Owned by the client's thread."""
 
-    def __init__(self, address: Address) -> None:
+    def __init__(self, address: Address, ip: str) -> None:
         self._loop = asyncio.get_running_loop()
         self.address = address
+        self.ip = ip
         self.transport: asyncio.Transport | None = None
         self.hello: asyncio.Future[Json] = self._loop.create_future()
         self.welcome: asyncio.Future[Json] = self._loop.create_future()
@@ -68,6 +70,12 @@ class Socket(asyncio.Protocol):
     @property
     def frame_bytes(self) -> int:
         return int(self.hello.result()["frame"])
+
+    @property
+    def answer(self) -> Answer:
+        welcome = self.welcome.result()
+        cluster = Identity(welcome["cluster"], welcome.get("clusterId"))
+        return Answer(self.address, self.ip, cluster, welcome.get("formerClusterId"))
 
     def offers(self, feature: str) -> bool:
         return feature in self.welcome.result().get("features", ())
