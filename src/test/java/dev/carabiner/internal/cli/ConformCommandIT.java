@@ -8,6 +8,7 @@ import dev.carabiner.client.JavaScript;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.MatchResult;
@@ -53,38 +54,35 @@ class ConformCommandIT {
 
     @Test
     void conform_ofAWrongClient_namesTheRuleAndExitsWith1() throws Exception {
-        Path node = JavaScript.node();
-        try (ChildProcess kit =
-                ChildProcess.start(directory, Map.of(), "conform", "--port", "0", "--only", "unknown-fields")) {
-            kit.awaitStart("waiting for a client", TestJvm.TIMEOUT);
-            Process program = JavaScript.start(node, "--experimental-websocket", "wrong.mjs", "H6=" + urlIn(kit));
-            try {
-                int status = kit.awaitExit(Duration.ofMinutes(1));
-                assumeTrue(kit.out().stream().noneMatch(line -> line.contains("too busy")), "the machine is too busy");
+        Outcome outcome = runWrongClient("H6", "unknown-fields");
 
-                assertThat(kit.out()).anyMatch(line -> line.matches("H6 +broken .*"));
-                assertThat(status).isEqualTo(1);
-            } finally {
-                program.destroyForcibly();
-            }
-        }
+        assertThat(outcome.out()).anyMatch(line -> line.matches("H6 +broken .*"));
+        assertThat(outcome.status()).isEqualTo(1);
     }
 
     @Test
     void conform_ofAClientThatFailsOverTooSoon_warnsAndExitsWith0() throws Exception {
+        Outcome outcome = runWrongClient("hasty", "no-quorum");
+
+        assertThat(outcome.out())
+                .anyMatch(line -> line.startsWith("warning in no-quorum: "))
+                .anyMatch(line -> line.matches("R3 +not seen .*"));
+        assertThat(outcome.status()).isZero();
+    }
+
+    private record Outcome(int status, List<String> out) {}
+
+    /** Gives one task to a client of {@code wrong.mjs}. Skips the test if the kit could not judge it. */
+    private Outcome runWrongClient(String client, String task) throws Exception {
         Path node = JavaScript.node();
-        try (ChildProcess kit =
-                ChildProcess.start(directory, Map.of(), "conform", "--port", "0", "--only", "no-quorum")) {
+        try (ChildProcess kit = ChildProcess.start(directory, Map.of(), "conform", "--port", "0", "--only", task)) {
             kit.awaitStart("waiting for a client", TestJvm.TIMEOUT);
-            Process program = JavaScript.start(node, "--experimental-websocket", "wrong.mjs", "hasty=" + urlIn(kit));
+            Process program =
+                    JavaScript.start(node, "--experimental-websocket", "wrong.mjs", client + "=" + urlIn(kit));
             try {
                 int status = kit.awaitExit(Duration.ofMinutes(1));
                 assumeTrue(kit.out().stream().noneMatch(line -> line.contains("too busy")), "the machine is too busy");
-
-                assertThat(kit.out())
-                        .anyMatch(line -> line.startsWith("warning in no-quorum: "))
-                        .anyMatch(line -> line.matches("R3 +not seen .*"));
-                assertThat(status).isZero();
+                return new Outcome(status, kit.out());
             } finally {
                 program.destroyForcibly();
             }
