@@ -202,6 +202,10 @@ const WRONG = {
         return message;
       },
     }),
+  'ignoring-ids': () =>
+    changing({
+      back: message => (message.event === 'welcome' ? { ...message, data: { ...message.data, clusterId: undefined } } : message),
+    }),
   'never-probing': () =>
     changing({
       back: message => (message.event === 'welcome' ? { ...message, data: { ...message.data, features: [] } } : message),

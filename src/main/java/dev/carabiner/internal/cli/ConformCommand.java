@@ -32,8 +32,8 @@ import picocli.CommandLine.Spec;
                     + " small program that drives the client. Exits when that program has finished all tasks, after a"
                     + " minute or two.",
             "",
-            "The last three tasks test failover from a member that is slow, has no quorum, or is stuck. They only"
-                    + " print warnings, and never change the exit status.",
+            "The last four tasks test failover from a member that is slow, has no quorum, or is stuck, and whether"
+                    + " the client keeps to its cluster. They only print warnings, and never change the exit status.",
             ""
         },
         exitCodeListHeading = "%nExit status:%n",

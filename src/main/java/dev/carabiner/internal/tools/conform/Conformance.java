@@ -16,7 +16,7 @@ public final class Conformance {
     /**
      * What was found.
      *
-     * @param verdicts one for each rule, in the order of the page
+     * @param verdicts one for each rule that a client can break, in the order of the page
      * @param omitted the scenarios that could not be judged, because this process was paused
      * @param warnings what was wrong in the scenarios that only warn
      */

@@ -5,7 +5,6 @@ import dev.carabiner.internal.tools.conform.judge.Finding;
 import dev.carabiner.internal.tools.conform.judge.Rule;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Deque;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -124,7 +123,7 @@ final class Course {
     }
 
     List<RuleVerdict> verdicts() {
-        return Arrays.stream(Rule.values())
+        return Rule.withVerdict().stream()
                 .map(rule -> new RuleVerdict(rule, seen.contains(rule), breaches.getOrDefault(rule, List.of())))
                 .toList();
     }

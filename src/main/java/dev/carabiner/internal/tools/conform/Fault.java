@@ -12,7 +12,8 @@ import java.util.Locale;
  * @param on the operation that it befalls, {@code connect} for a handshake, or {@code granted} for
  *     a time after the first grant
  * @param times how many requests it befalls; later ones get the next fault for the same operation
- * @param millis how long the response is late, or how long after the grant it happens
+ * @param millis how long the response is late, how long after the grant it happens, or how long
+ *     the member is away
  * @param code the close code
  * @param error the error that is answered
  * @param details those of the error
@@ -38,6 +39,8 @@ record Fault(String on, int times, Kind kind, long millis, int code, String erro
         BREAK,
         /** Carries the request out; from then on neither reads nor writes. */
         HANG,
+        /** Does not carry the request out, closes the socket, and refuses handshakes for a while. */
+        LEAVE,
         /** Tells twice that another lease of the lock was lost. */
         TELL_OTHER,
         /** Tells twice that an earlier grant under the same lease id was lost. */

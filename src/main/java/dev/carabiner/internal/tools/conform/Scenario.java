@@ -28,6 +28,8 @@ import java.util.stream.Collectors;
  * @param strange whether messages have unknown fields, and unknown events come between them
  * @param impairment what the faults amount to, if they befall only the first of two members. That
  *     member takes probes
+ * @param otherCluster whether the second member belongs to another cluster of the same name,
+ *     although the first one lists it
  */
 record Scenario(
         String name,
@@ -40,6 +42,7 @@ record Scenario(
         int members,
         boolean strange,
         Optional<Impairment> impairment,
+        boolean otherCluster,
         List<Fault> faults) {
     private static final long WAIT_MAX = 3_600_000;
 
@@ -50,7 +53,17 @@ record Scenario(
 
     /** Whether its findings are warnings, which break no rule and fail no client. */
     boolean onlyWarns() {
-        return impairment.isPresent();
+        return impairment.isPresent() || otherCluster;
+    }
+
+    /** Whether this member belongs to another cluster than the one that the program knows. */
+    boolean isForeign(String member) {
+        return otherCluster && member.equals(ScriptedMember.SECOND_MEMBER);
+    }
+
+    /** Whether the faults pass this member by. */
+    boolean spares(String member) {
+        return (impairment.isPresent() || otherCluster) && member.equals(ScriptedMember.SECOND_MEMBER);
     }
 
     /** The names of all scenarios, in the order in which a client gets them. */
@@ -98,6 +111,7 @@ record Scenario(
                 Optional.ofNullable(json.getString("impairment"))
                         .map(word ->
                                 Impairment.valueOf(word.toUpperCase(Locale.ROOT).replace(' ', '_'))),
+                json.getBoolean("otherCluster", false),
                 json.getJsonArray("faults", new JsonArray()).stream()
                         .map(fault -> Fault.parse((JsonObject) fault))
                         .toList());

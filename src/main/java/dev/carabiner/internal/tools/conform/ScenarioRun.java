@@ -32,6 +32,7 @@ final class ScenarioRun {
     private final ScriptedLocks locks;
     private final Map<Fault, Integer> used = new HashMap<>();
     private final Set<String> refused = new HashSet<>();
+    private long awayUntilMillis;
     private boolean granted;
     private boolean over;
 
@@ -65,11 +66,17 @@ final class ScenarioRun {
 
     /** Whether a handshake is refused, by the script. */
     boolean refusesHandshake(String member) {
-        boolean refuses = next(member, CONNECT).kind() == Fault.Kind.REFUSE;
+        boolean isAway = now() < awayUntilMillis && !scenario.spares(member);
+        boolean refuses = isAway || next(member, CONNECT).kind() == Fault.Kind.REFUSE;
         if (refuses) {
             log(new Entry.Rejected(now(), member));
         }
         return refuses;
+    }
+
+    /** Refuses handshakes for this long, however many sockets the client opens meanwhile. */
+    void stayAway(long millis) {
+        awayUntilMillis = now() + millis;
     }
 
     /**
@@ -79,15 +86,15 @@ final class ScenarioRun {
      */
     void accept(ServerWebSocket socket, String member, List<String> others) {
         sockets.forEach(ScriptedSocket::wake);
-        ScriptedSocket next = new ScriptedSocket(
-                vertx, this, socket, sockets.size(), member, scenario.members() > 1 ? others : List.of());
+        List<String> listed = scenario.members() > 1 && !scenario.isForeign(member) ? others : List.of();
+        ScriptedSocket next = new ScriptedSocket(vertx, this, socket, sockets.size(), member, listed);
         sockets.add(next);
         next.begin();
     }
 
     /** What happens to the next request for this operation at this member. */
     Fault next(String member, String op) {
-        boolean isSpared = scenario.impairment().isPresent() && !member.equals(ScriptedMember.MEMBER);
+        boolean isSpared = scenario.spares(member);
         for (Fault fault : scenario.faults()) {
             if (!isSpared && fault.on().equals(op) && used.getOrDefault(fault, 0) < fault.times()) {
                 used.merge(fault, 1, Integer::sum);

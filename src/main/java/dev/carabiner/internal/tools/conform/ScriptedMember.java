@@ -39,7 +39,9 @@ final class ScriptedMember extends VerticleBase {
     private static final int CLOSING_TRIES = 30;
 
     /** The name of the member at the port that the program knows. */
-    static final String MEMBER = "conform";
+    private static final String MEMBER = "conform";
+    /** The name of the member at the port that only a {@code welcome} names. */
+    static final String SECOND_MEMBER = "conform-2";
 
     private static final String SOCKETS = "/v1/ws";
     private static final String REPORTS = "/report/";
@@ -141,7 +143,7 @@ final class ScriptedMember extends VerticleBase {
     }
 
     private String memberAt(SocketAddress reached) {
-        return reached.port() == port ? MEMBER : MEMBER + "-2";
+        return reached.port() == port ? MEMBER : SECOND_MEMBER;
     }
 
     private void serve(HttpServerRequest request) {
@@ -191,9 +193,7 @@ final class ScriptedMember extends VerticleBase {
     }
 
     private void judge(Scenario scenario, Transcript transcript) {
-        List<Finding> findings = scenario.impairment()
-                .map(impairment -> Judge.judge(transcript, impairment))
-                .orElseGet(() -> Judge.judge(transcript));
+        List<Finding> findings = findings(scenario, transcript);
         if (findings.stream().anyMatch(Finding::isBreach)) {
             LOG.log(
                     Level.DEBUG,
@@ -208,6 +208,15 @@ final class ScriptedMember extends VerticleBase {
                 .map(entry -> ((Asked) entry).args().get("leaseId"))
                 .filter(String.class::isInstance)
                 .forEach(leaseId -> spent.add((String) leaseId));
+    }
+
+    private static List<Finding> findings(Scenario scenario, Transcript transcript) {
+        if (scenario.otherCluster()) {
+            return Judge.judgeChoiceOfCluster(transcript, SECOND_MEMBER);
+        }
+        return scenario.impairment()
+                .map(impairment -> Judge.judge(transcript, impairment))
+                .orElseGet(() -> Judge.judge(transcript));
     }
 
     private static JsonObject document(Task task) {

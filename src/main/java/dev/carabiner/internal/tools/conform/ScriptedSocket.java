@@ -3,6 +3,7 @@ package dev.carabiner.internal.tools.conform;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.protocol.BadRequests;
+import dev.carabiner.internal.protocol.ClusterIdentity;
 import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.RenewalTimeout;
 import dev.carabiner.internal.protocol.RequestFrame;
@@ -25,6 +26,8 @@ final class ScriptedSocket {
     static final String PROTOCOL = "carabiner.v1";
     static final int FRAME = 65_536;
 
+    private static final String CLUSTER_ID = "conform-own";
+    private static final String OTHER_CLUSTER_ID = "conform-other";
     private static final String AUTH = "auth";
     private static final long AUTH_TIMEOUT = 10_000;
 
@@ -93,7 +96,8 @@ final class ScriptedSocket {
         if (isFirst && isNamed()) {
             JsonObject welcome = new WelcomeDocument(
                             "conform", member, List.of(member), run.locks().bounds(), others)
-                    .toJson();
+                    .toJson()
+                    .put(ClusterIdentity.ID, run.scenario().isForeign(member) ? OTHER_CLUSTER_ID : CLUSTER_ID);
             if (takesProbes()) {
                 welcome.put("features", JsonArray.of(Op.CLUSTER_HEALTH.label(), RenewalTimeout.FEATURE));
             }
@@ -134,6 +138,11 @@ final class ScriptedSocket {
 
     private void serve(RequestFrame request, Fault fault) {
         if (fault.kind() == Fault.Kind.IGNORE) {
+            return;
+        }
+        if (fault.kind() == Fault.Kind.LEAVE) {
+            run.stayAway(fault.millis());
+            close(fault.code());
             return;
         }
         Future<JsonObject> refused = Future.failedFuture(fault.failure());

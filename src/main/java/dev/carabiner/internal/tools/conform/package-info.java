@@ -21,8 +21,9 @@
  *       own clock.
  *   <li>A breach counts only if the client repeats it. The kit does not judge a run in which its
  *       own process was paused.
- *   <li>A scenario with an impaired member only warns. Nothing in it changes a verdict or the exit
- *       status, and these scenarios come last, so that a client may even hang in one.
+ *   <li>A scenario with an impaired member or another cluster only warns. Nothing in it changes a
+ *       verdict or the exit status, and these scenarios come last, so that a client may even hang
+ *       in one.
  * </ul>
  *
  * <p>Glossary: a <b>scenario</b> is a task with the faults that come with it; a <b>run</b> is

@@ -70,6 +70,17 @@ class CourseTest {
     }
 
     @Test
+    void breach_ofARuleThatOnlyWarns_addsNoVerdict() {
+        Finding strayed = new Finding(Rule.R6, Optional.of("seen (expected: another)"));
+        Course warning = new Course(List.of(Scenario.named("other-cluster")));
+        warning.take(List.of(strayed), false);
+        warning.take(List.of(strayed), false);
+
+        assertThat(warning.warnings()).extracting(Breach::scenario).containsExactly("other-cluster");
+        assertThat(warning.verdicts()).extracting(RuleVerdict::rule).doesNotContain(Rule.R6);
+    }
+
+    @Test
     void client_thatHangsInTheFirstScenarioThatOnlyWarns_hasHadAllOthers() {
         Course whole = new Course(Scenario.names().stream().map(Scenario::named).toList());
         while (!whole.current().orElseThrow().onlyWarns()) {

@@ -52,15 +52,18 @@ class WrongClientsIT {
             Map.entry(Rule.R5, "quiet-watch"));
 
     /** The wrong client for each scenario that only warns. */
-    private static final Map<String, String> WARNED =
-            Map.of("slow-member", "never-probing", "no-quorum", "trusting", "stuck-member", "trusting");
+    private static final Map<String, String> WARNED = Map.ofEntries(
+            Map.entry("slow-member", "never-probing"),
+            Map.entry("no-quorum", "trusting"),
+            Map.entry("stuck-member", "trusting"),
+            Map.entry("other-cluster", "ignoring-ids"));
 
     /** A kit does not judge while a busy machine pauses it, so each client has several tries. */
     private static final int TRIES = 3;
 
     @Test
     void wrongClient_breaksItsRule(Vertx vertx) throws Exception {
-        Set<Rule> left = EnumSet.allOf(Rule.class);
+        Set<Rule> left = Rule.withVerdict();
         for (int i = 0; i < TRIES && !left.isEmpty(); i++) {
             left.removeAll(brokenByTheirClients(vertx, left));
         }
@@ -69,7 +72,7 @@ class WrongClientsIT {
     }
 
     @Test
-    void wrongClient_ofAnImpairedMember_isOnlyWarned(Vertx vertx) throws Exception {
+    void wrongClient_inAScenarioThatOnlyWarns_isWarned(Vertx vertx) throws Exception {
         Set<String> left = new HashSet<>(WARNED.keySet());
         for (int i = 0; i < TRIES && !left.isEmpty(); i++) {
             for (Conformance.Result result : resultsOfWrongClients(vertx, left)) {

@@ -4,6 +4,8 @@ import dev.carabiner.internal.tools.conform.judge.Entry.Report;
 import dev.carabiner.internal.tools.conform.judge.Entry.Reported;
 import dev.carabiner.internal.tools.conform.judge.Entry.Welcomed;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Judges what a client did during one task. Pure. */
@@ -43,6 +45,36 @@ public final class Judge {
                         judgeEnd(transcript, findings);
                     }
                 });
+        return findings.all();
+    }
+
+    /**
+     * Judges only whether the client keeps to its cluster. It may open sockets to the foreign
+     * member, to read its {@code welcome}. A client that opens none has no occasion.
+     *
+     * @param foreign the name of the member of another cluster
+     */
+    public static List<Finding> judgeChoiceOfCluster(Transcript transcript, String foreign) {
+        Set<Integer> sockets = transcript.all(Entry.Opened.class).stream()
+                .filter(opened -> opened.member().equals(foreign))
+                .map(Entry.Opened::socket)
+                .collect(Collectors.toSet());
+        if (sockets.isEmpty()) {
+            return List.of();
+        }
+        Optional<Entry.Asked> request = transcript.first(
+                Entry.Asked.class,
+                one -> sockets.contains(one.socket()) && one.op().startsWith("lock."));
+        Findings findings = new Findings();
+        findings.check(
+                Rule.R6,
+                request.isEmpty(),
+                () -> "the client sent " + request.orElseThrow().op() + " to another cluster at "
+                        + Findings.seconds(request.orElseThrow().at())
+                        + " (expected: no lock request after a welcome with another clusterId)");
+        if (!findings.haveBreach()) {
+            judgeEnd(transcript, findings);
+        }
         return findings.all();
     }
 

@@ -1,5 +1,8 @@
 package dev.carabiner.internal.tools.conform.judge;
 
+import java.util.EnumSet;
+import java.util.Set;
+
 /** The rules of the page "WebSocket", with their marks there. */
 public enum Rule {
     C1("each unanswered request has its own id"),
@@ -22,12 +25,18 @@ public enum Rule {
     R2("on a new socket, leases are renewed and requests retried"),
     R3("the client leaves a silent member"),
     R4("watches are started again"),
-    R5("watched topics are read again every 5 s");
+    R5("watched topics are read again every 5 s"),
+    R6("the client keeps to its cluster");
 
     private final String summary;
 
     Rule(String summary) {
         this.summary = summary;
+    }
+
+    /** A new set of the rules that get a verdict, in the order of the page. The others only bring warnings. */
+    public static Set<Rule> withVerdict() {
+        return EnumSet.complementOf(EnumSet.of(R6));
     }
 
     /** What the rule asks for, in a few words. */
