@@ -22,6 +22,13 @@ public final class PendingOperations {
     /** How much longer a read waits if a connected leader has it. A new read would only queue behind it. */
     private static final Duration LATE_READ_TIMEOUT = Duration.ofSeconds(3);
 
+    /**
+     * How long a count is pursued, because its caller cannot repeat it. That is enough for a stall of 2.5 s and
+     * an election among distant voters, and less than the 9 s after which a client leaves this member. It must
+     * stay far below the minute after which a leader may drop the results of an absent member.
+     */
+    private static final Duration COUNT_TIMEOUT = Duration.ofSeconds(6);
+
     private static final Duration RETRY_DELAY = Duration.ofMillis(20);
 
     private final Timers timers;
@@ -49,9 +56,17 @@ public final class PendingOperations {
         /** Whether an earlier attempt may have had its effect. */
         private boolean mayBeApplied;
 
+        private boolean wasRefused;
+        /** Whether the first refusal of this count is {@link #TIMEOUT} old. */
+        private boolean isRefusedForLong;
+
         Call(Operation operation, boolean retryable) {
             this.operation = operation;
             this.retryable = retryable;
+        }
+
+        boolean counts() {
+            return operation instanceof Operation.Count;
         }
     }
 
@@ -62,7 +77,10 @@ public final class PendingOperations {
         this.forwarder = forwarder;
     }
 
-    /** Sends an operation to the leader, with retries. Completes within two seconds, or a read within five. */
+    /**
+     * Sends an operation to the leader, with retries. Completes within two seconds, a read within five, and a
+     * count within six. A count that no leader takes is refused two seconds after its first refusal.
+     */
     public Future<OperationResult> begin(Operation operation) {
         return begin(new Call(operation, true));
     }
@@ -77,7 +95,7 @@ public final class PendingOperations {
         if (closed) {
             return Future.succeededFuture(new OperationResult.Refused(OperationResult.Reason.NO_LEADER));
         }
-        Timers.Timer timeout = timers.after(TIMEOUT, () -> onTimeout(call));
+        Timers.Timer timeout = timers.after(call.counts() ? COUNT_TIMEOUT : TIMEOUT, () -> onTimeout(call));
         send(call);
         return call.promise.future().onComplete(done -> timeout.cancel());
     }
@@ -123,10 +141,29 @@ public final class PendingOperations {
         call.sentTo = Optional.empty();
         if (!call.retryable) {
             call.promise.tryComplete(new OperationResult.Refused(reason));
+        } else if (call.isRefusedForLong && !call.mayBeApplied) {
+            giveUp(call);
         } else if (!call.promise.future().isComplete()) {
             awaitingRetry.add(call);
             retryLater();
+            if (call.counts() && !call.wasRefused) {
+                call.wasRefused = true;
+                whilePending(call, TIMEOUT, () -> onRefusedForLong(call));
+            }
         }
+    }
+
+    /** The caller may try another member, unless an attempt can still take effect or has done so. */
+    private void onRefusedForLong(Call call) {
+        call.isRefusedForLong = true;
+        if (call.sentTo.isEmpty() && !call.mayBeApplied) {
+            giveUp(call);
+        }
+    }
+
+    private void whilePending(Call call, Duration delay, Runnable task) {
+        Timers.Timer timer = timers.after(delay, task);
+        call.promise.future().onComplete(done -> timer.cancel());
     }
 
     private void onUnknown(Call call) {
@@ -157,8 +194,7 @@ public final class PendingOperations {
 
     private void onTimeout(Call call) {
         if (call.operation.onlyReads() && call.sentTo.isPresent()) {
-            Timers.Timer late = timers.after(LATE_READ_TIMEOUT, () -> giveUp(call));
-            call.promise.future().onComplete(done -> late.cancel());
+            whilePending(call, LATE_READ_TIMEOUT, () -> giveUp(call));
         } else {
             giveUp(call);
         }
