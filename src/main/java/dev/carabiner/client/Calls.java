@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /** The pending calls, oldest first. Pure; owned by the context of the link. */
@@ -39,7 +40,6 @@ final class Calls {
     private long pauseEndNanos;
     private int waits;
     private int cancels;
-    private int counterChanges;
     private long lastId;
 
     /** When a member last granted, renewed or released a lease. */
@@ -95,7 +95,6 @@ final class Calls {
         if (request.renews()) {
             renewals.put(lastId, request);
         }
-        counterChanges += request.changesCounter() ? 1 : 0;
         return lastId;
     }
 
@@ -112,12 +111,21 @@ final class Calls {
 
     /** Takes back the at-most-once calls that the leaving member has not begun, and returns the ids of the others. */
     List<Long> drain(Set<String> begun) {
+        return drainIf((id, call) -> begun.contains(id.toString()));
+    }
+
+    /** Leaves the at-most-once calls in flight to the socket that the client abandons, and returns their ids. */
+    List<Long> drainSent() {
+        return drainIf((id, call) -> call.isSent());
+    }
+
+    private List<Long> drainIf(BiPredicate<Long, Request> mayHaveBegun) {
         List<Long> awaited = new ArrayList<>();
         pending.forEach((id, call) -> {
             if (!call.isAtMostOnce() || draining.contains(id, call)) {
                 return;
             }
-            if (begun.contains(id.toString())) {
+            if (mayHaveBegun.test(id, call)) {
                 draining.add(id, call);
                 awaited.add(id);
             } else {
@@ -154,7 +162,6 @@ final class Calls {
             waits -= request.mayWait() ? 1 : 0;
             cancels -= request.cancels() ? 1 : 0;
             renewals.remove(id);
-            counterChanges -= request.changesCounter() ? 1 : 0;
         });
         return removed;
     }
@@ -182,24 +189,12 @@ final class Calls {
         return Optional.empty();
     }
 
-    /**
-     * Puts the paused calls back into the backlog, if their pause is over. It lasts while a change is
-     * in flight, so that a moment comes at which the client can leave its member without losing one.
-     */
+    /** Puts the paused calls back into the backlog, if their pause is over. */
     void resumeAt(long nowNanos) {
-        if (!paused.isEmpty() && nowNanos - pauseEndNanos >= 0 && !anyCounterChangeInFlight()) {
+        if (!paused.isEmpty() && nowNanos - pauseEndNanos >= 0) {
             paused.forEach(window::add);
             paused.clear();
         }
-    }
-
-    /** Whether the end of the current socket would leave the outcome of a change unknown. */
-    boolean anyCounterChangeInFlight() {
-        return counterChanges > 0
-                && pending.entrySet().stream()
-                        .anyMatch(call -> call.getValue().changesCounter()
-                                && call.getValue().isSent()
-                                && !draining.contains(call.getKey(), call.getValue()));
     }
 
     /** Removes all calls that meet the condition, and returns them in order. */

@@ -80,7 +80,7 @@ final class Connection implements Dialer.Successor {
         this.discovery = new Discovery(Address.allOf(options));
         this.own = new OwnCluster(Address.allOf(options));
         this.approval = new MemberApproval(loop, options, discovery, own);
-        this.abandoned = new AbandonedSocket(loop.timers(), listener::onLateResult);
+        this.abandoned = new AbandonedSocket(loop.timers(), listener);
         this.dialer = new Dialer(loop, options, rotation, authentication, approval, this, listener);
     }
 

@@ -2,6 +2,7 @@ package dev.carabiner.client;
 
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.protocol.LeavingEvent;
+import java.util.Optional;
 
 /** Receives the events of a {@link Connection}, on the context of the link. */
 interface ConnectionListener {
@@ -19,6 +20,11 @@ interface ConnectionListener {
 
     /** The member leaves. Returns the listener for the rest of its socket; {@link #down} follows. */
     MemberSocket.Listener leaving(LeavingEvent event);
+
+    /** The client leaves its member. Returns the at-most-once calls in flight, if any; {@link #down} follows. */
+    default Optional<DrainingSocket> abandoning() {
+        return Optional.empty();
+    }
 
     /** The socket is gone. Its calls get no response, and may have been carried out. */
     void down(CloseReason closeReason);

@@ -10,9 +10,9 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /**
- * The at-most-once calls whose responses still come over the socket of a member that leaves. Later
- * messages to the same entities wait here, or they could overtake them. Changes of counters have no
- * order. Pure; owned by the context of the link.
+ * The at-most-once calls whose responses still come over an earlier socket. Later messages to the
+ * same entities wait here, or they could overtake them. Changes of counters have no order. Pure;
+ * owned by the context of the link.
  */
 final class DrainingCalls {
     private final Map<String, Key> keys = new HashMap<>();

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Takes the last responses to at-most-once calls from the socket of a member that leaves. */
+/** Takes the last responses to at-most-once calls from a socket that the client no longer sends on. */
 final class DrainingSocket implements MemberSocket.Listener {
     private final Ticker ticker;
     private final Calls calls;
@@ -26,7 +26,12 @@ final class DrainingSocket implements MemberSocket.Listener {
 
     @Override
     public void onMessage(MemberSocket socket, String text) {
-        ServerMessage message = ServerMessage.parse(text);
+        boolean unused = takes(ServerMessage.parse(text));
+    }
+
+    /** Passes a message on to its call, and returns whether it was one of the awaited responses. */
+    boolean takes(ServerMessage message) {
+        int before = awaited.size();
         if (message instanceof ServerMessage.Result reply) {
             take(reply.id()).ifPresent(call -> call.succeed(reply.result()));
         } else if (message instanceof ServerMessage.Failure error) {
@@ -36,6 +41,11 @@ final class DrainingSocket implements MemberSocket.Listener {
                     .ifPresent(call -> call.refuse(error.failure()));
         }
         onSettled.run();
+        return awaited.size() < before;
+    }
+
+    boolean isSettled() {
+        return awaited.isEmpty();
     }
 
     @Override

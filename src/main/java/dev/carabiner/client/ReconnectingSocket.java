@@ -242,6 +242,13 @@ final class ReconnectingSocket implements CallSender.Link {
         }
 
         @Override
+        public Optional<DrainingSocket> abandoning() {
+            return Optional.of(calls.drainSent())
+                    .filter(awaited -> !awaited.isEmpty())
+                    .map(awaited -> new DrainingSocket(ticker, calls, awaited, sender::sendBacklog));
+        }
+
+        @Override
         public void down(CloseReason closeReason) {
             sender.move().endSearch();
             member = Optional.empty();

@@ -41,7 +41,7 @@ final class Request {
     static final Duration SLOW_MEMBER_TIMEOUT = Duration.ofSeconds(8);
 
     /**
-     * How much later an at-most-once call counts as late. A failover leaves its outcome unknown, so the
+     * How much later an at-most-once call counts as late. No other member can take it over, so the
      * client leaves a stuck member only shortly before it would give the call up.
      */
     private static final Duration AT_MOST_ONCE_DELAY = Duration.ofSeconds(5);

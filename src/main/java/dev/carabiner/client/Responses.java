@@ -37,12 +37,7 @@ final class Responses implements ServerMessage.Cases<Boolean> {
         if (message.respondsTo(CallSender.PING_ID)) {
             calls.onPingResponse(); // A member responds to it even if it can do nothing else.
         } else {
-            boolean unavailable = message.match(this);
-            // A member that is joining refuses at once. So the client leaves it only between
-            // changes of counters, which the next member can then take.
-            if (!unavailable || connection.announced().hasWelcome() || !calls.anyCounterChangeInFlight()) {
-                connection.onResponse(unavailable);
-            }
+            connection.onResponse(message.match(this));
         }
     }
 

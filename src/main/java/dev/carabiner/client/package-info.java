@@ -29,13 +29,14 @@
  *   <li>A discovered member is never less safe to talk to than the addresses that the user gave.
  *   <li>The client leaves a working member only with no call in flight, and over a socket that is open already.
  *   <li>A response counts only if it comes over the current socket, with two exceptions. A renewal may
- *       succeed on the abandoned socket, and a member that leaves answers the at-most-once calls that
- *       it has begun.
+ *       succeed on the abandoned socket. And the at-most-once calls in flight get their responses over
+ *       the old socket, if their member leaves or the client leaves it.
  *   <li>{@code waited} in a grant counts from the call, over all sockets. A holder that adds it to
  *       the time of sending never relies on a lease for too long.
  *   <li>The client leaves a member that is silent for too long, or that responds only with
  *       {@code unavailable}. It resets the old socket a second after the new one has carried all
- *       retries, so that the old member sees a network failure and not an orderly close.
+ *       retries, so that the old member sees a network failure and not an orderly close. For the
+ *       responses to at-most-once calls, it keeps that socket for up to 6 s.
  *   <li>The client pauses before each reconnect, longer each time, unless its member is leaving.
  * </ul>
  */

@@ -102,7 +102,7 @@ public final class DurableNodes implements AutoCloseable {
         return new HttpMember("http://127.0.0.1:" + ports.get(COUNT + member));
     }
 
-    ChildProcess process(int member) {
+    public ChildProcess process(int member) {
         return Objects.requireNonNull(processes.get(member), "never started");
     }
 
