@@ -1,12 +1,17 @@
-/** The messages to entities, and changes of counters, whose replies still come over the socket of a member that leaves. */
+/** The messages to entities, and changes of counters, whose replies still come over an earlier socket. */
 
-/** @typedef {{op: string, args: {entity?: string, key?: string, counter?: string}}} TargetedCall */
+/** @typedef {{op: string, args: {entity?: string, key?: string}}} TargetedCall */
 
 /** The operations whose repeat would have its effect twice. */
 export const AT_MOST_ONCE = new Set(['entity.request', 'counter.add', 'counter.compareAndSet']);
 
-/** @param {TargetedCall} call */
-const targetOf = ({ op, args }) => (AT_MOST_ONCE.has(op) ? `${args.entity ?? ''}/${args.key ?? args.counter}` : '');
+/**
+ * Only messages to one key have an order. Any other call is a target of its own.
+ *
+ * @param {number} id
+ * @param {TargetedCall} call
+ */
+const targetOf = (id, { op, args }) => (op === 'entity.request' ? `${args.entity}/${args.key}` : String(id));
 
 /** Later messages to their keys wait here, or they could overtake them. */
 export class DrainingCalls {
@@ -18,9 +23,9 @@ export class DrainingCalls {
    * @param {TargetedCall} call
    */
   add(id, call) {
-    const key = this.#keys.get(targetOf(call)) ?? { begun: new Set(), waiting: new Set() };
+    const key = this.#keys.get(targetOf(id, call)) ?? { begun: new Set(), waiting: new Set() };
     key.begun.add(id);
-    this.#keys.set(targetOf(call), key);
+    this.#keys.set(targetOf(id, call), key);
   }
 
   /**
@@ -29,7 +34,7 @@ export class DrainingCalls {
    * @returns {boolean} whether the call must not go over the present socket. It is then kept
    */
   holdsBack(id, call) {
-    return this.#keys.get(targetOf(call))?.waiting.add(id) !== undefined;
+    return this.#keys.get(targetOf(id, call))?.waiting.add(id) !== undefined;
   }
 
   /**
@@ -38,13 +43,13 @@ export class DrainingCalls {
    * @returns {number[]} those that have waited for it, in order
    */
   remove(id, call) {
-    const key = this.#keys.get(targetOf(call));
+    const key = this.#keys.get(targetOf(id, call));
     key?.waiting.delete(id);
     key?.begun.delete(id);
     if (!key || key.begun.size > 0) {
       return [];
     }
-    this.#keys.delete(targetOf(call));
+    this.#keys.delete(targetOf(id, call));
     return [...key.waiting].sort((one, other) => one - other);
   }
 }

@@ -16,7 +16,7 @@ const REFUSAL_LIMIT = 3;
 const PROBE_DELAY = 1_000;
 const PROBE_TIMEOUT = 3_000;
 const PROBE_INTERVAL = 500;
-/** How much later an at-most-once request counts as late. A failover leaves its outcome unknown. */
+/** How much later an at-most-once request counts as late. No other member can take it over. */
 const AT_MOST_ONCE_DELAY = 5_000;
 
 /**

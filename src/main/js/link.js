@@ -22,6 +22,8 @@ const LEAVING_SUBPROTOCOL = 'carabiner.leaving';
 const MEMBERS_SUBPROTOCOL = 'carabiner.members';
 /** A member that leaves closes its socket before this time, unless its host has failed. */
 const DRAIN_TIMEOUT = 15_000;
+/** How long a member that the client has left may take to answer the at-most-once calls that it has got [R3]. */
+const LEFT_DRAIN_TIMEOUT = 6_000;
 
 /** How long a member may take to accept a socket and to welcome the client. */
 const CONNECT_TIMEOUT = 5_000;
@@ -377,7 +379,7 @@ export class Link {
       : failure.details.loadFailed;
     // A member that is cut off answers a change of a counter with `internal`, and must not seem healthy for it.
     const isRefusal = code === 'unavailable' || (code === 'internal' && call?.op.startsWith('counter.'));
-    const refused = isRefusal && !isTooOld(failure) && !concernsEntities;
+    const refused = isRefusal && !isTooOld(failure) && !concernsEntities && !call?.drainsOver;
     if (call || failure.details.noQuorum) { // No other failure of a probe or a ping says anything about requests.
       this.#failover.answered(refused, now);
     }
@@ -409,6 +411,16 @@ export class Link {
    * @param {Set<string>} begun the ids of those requests. The member has refused the others
    */
   #drain(socket, begun) {
+    this.#awaitReplies(socket, begun, DRAIN_TIMEOUT);
+    this.#closed(socket, 1001, 'the member is leaving');
+  }
+
+  /**
+   * @param {WebSocket} socket
+   * @param {Set<string>} begun
+   * @param {number} timeout after which the socket is closed, and the outcome of those requests is unknown
+   */
+  #awaitReplies(socket, begun, timeout) {
     for (const [id, call] of [...this.#calls].filter(([, each]) => AT_MOST_ONCE.has(each.op) && !each.drainsOver)) {
       if (begun.has(String(id))) {
         call.drainsOver = socket;
@@ -421,18 +433,22 @@ export class Link {
       closeEarly(socket, MOVED);
       for (const [id, call] of [...this.#calls].filter(([, each]) => each.drainsOver === socket)) {
         this.#forget(id);
-        failUnanswered(call, unavailable('the member has stopped'));
+        failUnanswered(call, unavailable('its member has not responded'));
       }
     };
     socket.onclose = end;
     socket.onmessage = ({ data }) => {
-      const message = JSON.parse(data);
-      if (this.#calls.get(message.id)?.drainsOver === socket) {
+      let message;
+      try {
+        message = JSON.parse(data);
+      } catch {
+        return; // The client may have left the member for this.
+      }
+      if (this.#calls.get(message?.id)?.drainsOver === socket) {
         this.#hearAnswer(message, data);
       }
     };
-    this.#alarms.after(DRAIN_TIMEOUT, end);
-    this.#closed(socket, 1001, 'the member is leaving');
+    this.#alarms.after(timeout, end);
   }
 
   #enter(state, reason) {
@@ -611,7 +627,14 @@ export class Link {
     const left = this.#left;
     this.#left = null;
     if (left) {
-      this.#alarms.after(OVERLAP, () => left.close(MOVED, 'the client has moved to another socket'));
+      this.#alarms.after(OVERLAP, () => this.#closeLeft(left));
+    }
+  }
+
+  /** @param {WebSocket | null} socket stays open if it owes replies, until {@link #awaitReplies} closes it */
+  #closeLeft(socket) {
+    if (![...this.#calls.values()].some(call => call.drainsOver === socket)) {
+      socket?.close(MOVED, 'the client has moved to another socket');
     }
   }
 
@@ -623,8 +646,12 @@ export class Link {
     }
     if (this.#up) {
       // Closed later: the member gives up the waits of a closed socket, and they would lose their places.
-      this.#left?.close(MOVED, 'the client has moved to another socket');
+      this.#closeLeft(this.#left);
       this.#left = socket;
+      const sent = [...this.#calls].filter(([, call]) => AT_MOST_ONCE.has(call.op) && call.sentAt !== null && !call.drainsOver);
+      if (sent.length > 0) {
+        this.#awaitReplies(socket, new Set(sent.map(([id]) => String(id))), LEFT_DRAIN_TIMEOUT);
+      }
     } else {
       closeEarly(socket);
     }

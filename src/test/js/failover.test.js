@@ -89,6 +89,42 @@ test('a client that only changes counters leaves a stuck member shortly before i
   await movesBetween(9_000, 9_300);
 });
 
+/** Sends a change of a counter and a message to a member that stalls, until the client has left it. */
+async function leaveWithChangesInFlight() {
+  await connectTo({ 'counter.add': silent, 'entity.request': silent, 'cluster.health': silent, ping: silent });
+  const add = watched(client.call('counter.add', { counter: 'c', delta: 1 }));
+  const message = watched(client.request('e', 'k', 1));
+  await movesBetween(3_000, 3_300);
+  return { add, message };
+}
+
+test('a change and a message get their responses from the member that the client has left', async () => {
+  const { add, message } = await leaveWithChangesInFlight();
+  const [old] = members.sockets;
+  await time.pass(2_000);
+
+  old.say({ id: members.asked('counter.add')[0].id, ok: true, result: { value: 1 } });
+  old.say({ id: members.asked('entity.request')[0].id, ok: true, result: { reply: 2 } });
+  await time.pass(5_000);
+
+  assert.deepEqual([add.value, message.value], [{ value: 1 }, 2]);
+  assert.deepEqual([members.asked('counter.add').length, members.asked('entity.request').length], [1, 1]);
+  assert.equal(old.readyState, 3);
+});
+
+test('a member that the client has left has 6 s to respond, and holds up no later change of the counter', async () => {
+  const { add, message } = await leaveWithChangesInFlight();
+  watched(client.call('counter.add', { counter: 'c', delta: 2 }));
+  await time.pass(5_500);
+  assert.deepEqual([add, message], [{}, {}]);
+  assert.deepEqual(members.asked('counter.add').map(({ args }) => args.delta), [1, 2]);
+
+  await time.pass(500);
+
+  assert.deepEqual([add.failure.code, message.failure.code], ['internal', 'internal']);
+  assert.equal(members.sockets[0].readyState, 3);
+});
+
 test('a member is probed twice a second while a response is late', async () => {
   await connectTo({ 'lock.get': silent, 'cluster.health': healthy });
   const calledAt = time.millis;
