@@ -2,6 +2,7 @@
 
 import time
 from concurrent.futures import ThreadPoolExecutor
+from contextlib import ExitStack
 
 import pytest
 
@@ -52,6 +53,40 @@ def test_stuck_member_is_left_in_time_for_the_next_to_grant(scripted, patient):
     with Client(member.url) as client, client.lock("a", wait=0):
         assert other.received("lock.acquire") == member.received("lock.acquire")
         assert len(member.received("cluster.health")) == 1
+
+
+def leave_with_a_change_in_flight(scripted, pool, client_of):
+    """Returns the member that has stalled, the next one, and the future of the change."""
+    other = scripted(working)
+    member = scripted(lambda op, args: None, [other])
+    adding = pool.submit(client_of(member).call, "counter.add", counter="c", delta=1)
+    until(lambda: other.connections)
+    return member, other, adding
+
+
+@pytest.fixture
+def client_of():
+    with ExitStack() as stack:
+        yield lambda member: stack.enter_context(Client(member.url))
+
+
+def test_change_gets_its_response_from_the_member_that_was_left(scripted, pool, client_of):
+    member, other, adding = leave_with_a_change_in_flight(scripted, pool, client_of)
+    until(lambda: other.received("ping"))  # By now, a socket without a change would be closed.
+
+    member.respond_late("counter.add", lambda op, args: {"result": {"value": 1}})
+
+    assert adding.result(TIMEOUT) == {"value": 1}
+    assert not other.received("counter.add")
+
+
+def test_change_without_a_response_from_the_member_that_was_left_is_unknown(scripted, pool, client_of, monkeypatch):
+    monkeypatch.setattr("carabiner_client._socket._DRAIN_TIMEOUT", 0.1)
+    monkeypatch.setattr("carabiner_client._requester.CALL_TIMEOUT", 2 * TIMEOUT)
+    _, other, adding = leave_with_a_change_in_flight(scripted, pool, client_of)
+
+    assert adding.exception(TIMEOUT).code == "internal"
+    assert not other.received("counter.add")
 
 
 def seconds_to_fail(call):

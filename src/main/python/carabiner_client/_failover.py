@@ -31,9 +31,10 @@ _BURST_LIMIT = 200
 _RENEWALS = ("lock.renew", "lock.renewAll")
 _LEASE_OPS = ("lock.acquire", *_RENEWALS, "lock.release", "lock.downgrade")
 _COUNTER_CHANGES = ("counter.add", "counter.compareAndSet")
-# How much later a request counts as late if a failover would leave its outcome unknown (L2).
+AT_MOST_ONCE_OPS = (*_COUNTER_CHANGES, "entity.request")
+# How much later a request counts as late if no other member can take it over (L2).
 _LATENESS_DELAYS = {
-    **dict.fromkeys((*_COUNTER_CHANGES, "entity.request"), 5.0),
+    **dict.fromkeys(AT_MOST_ONCE_OPS, 5.0),
     **dict.fromkeys(("lock.break", "members.drain", "cluster.beginAnew"), math.inf),
 }
 

@@ -58,7 +58,7 @@ class Link:
         while True:
             socket = await self._connect(left.address if left else None)
             if left:
-                asyncio.get_running_loop().call_later(_CLOSE_DELAY, left.close)
+                asyncio.get_running_loop().call_later(_CLOSE_DELAY, left.drain_and_close)
             opened = now()
             if socket:
                 await self._use(socket)

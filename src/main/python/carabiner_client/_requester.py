@@ -7,7 +7,7 @@ import os
 from collections.abc import Callable
 
 from ._errors import CarabinerError, HeldError, Json, LostError, Outcome, WaitTimeoutError, client_closed, failure
-from ._failover import seconds_in
+from ._failover import AT_MOST_ONCE_OPS, seconds_in
 from ._link import Link
 from ._runtime import backoff, now, settle
 from ._socket import Socket
@@ -80,12 +80,20 @@ class Requester:
             self.note_response(op, response)
             self.wake()
 
+        def on_closed(_: object) -> None:
+            self.wake()
+
         request = socket.send(op, args, respond)
+        outlasts_failover = op in AT_MOST_ONCE_OPS  # No other member can respond to it.
+        if outlasts_failover:
+            socket.closed.add_done_callback(on_closed)
         while outcome is None:
-            if self.link.socket is not socket or self.stopped or now() >= (end := self.bounded(until)):
+            is_gone = socket.closed.done() if outlasts_failover else self.link.socket is not socket
+            if is_gone or self.stopped or now() >= (end := self.bounded(until)):
                 socket.forget(request)
                 break
             await self.pause(end)
+        socket.closed.remove_done_callback(on_closed)
         return outcome
 
     async def call_once(self, op: str, args: Json, tell: Callable[[Outcome], None]) -> None:

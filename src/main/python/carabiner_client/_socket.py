@@ -20,13 +20,14 @@ from websockets.uri import parse_uri
 
 from ._cluster import Answer, Identity
 from ._errors import CarabinerError, Json, Outcome, failure, parse_failure
-from ._failover import FailoverPolicy
+from ._failover import AT_MOST_ONCE_OPS, FailoverPolicy
 from ._runtime import log, now, settle
 from ._settings import Address
 
 _SUBPROTOCOLS = [Subprotocol("carabiner.v1"), Subprotocol("carabiner.members")]
 _RESPONSE_BYTES_LIMIT = 32 << 20
 _MOVED = 4000  # The close code with which a member keeps all leases.
+_DRAIN_TIMEOUT = 5  # How much longer an abandoned socket stays open for at-most-once requests (R3).
 _REFUSALS = {401: "unauthenticated", 403: "forbidden"}
 _CONNECTION_OPS = ("auth", "ping", "cluster.health")  # A member answers these even if it serves nothing.
 
@@ -109,6 +110,13 @@ class Socket(asyncio.Protocol):
         if self._protocol.state is State.OPEN:
             self._protocol.send_close(_MOVED)
         self._end("unavailable", "the client has closed the socket")
+
+    def drain_and_close(self) -> None:
+        """Closes the socket, but later if it owes a response that no other member can give."""
+        if any(op in AT_MOST_ONCE_OPS for op, _ in self._pending.values()):
+            self._loop.call_later(_DRAIN_TIMEOUT, self.close)
+        else:
+            self.close()
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:
         self.transport = cast(asyncio.Transport, transport)
