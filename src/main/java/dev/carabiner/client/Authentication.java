@@ -37,7 +37,7 @@ final class Authentication {
      */
     Optional<OperationFailure> refresh() {
         try {
-            ClientOptions next = credentials.next();
+            ClientOptions next = credentials.current();
             if (!next.credential().equals(current.credential())) {
                 refusals.forget();
             }
@@ -52,9 +52,29 @@ final class Authentication {
         }
     }
 
-    /** The options with the credential of the latest handshake. */
+    /** The options with the credential of the latest handshake, or the one that has replaced it on its socket. */
     ClientOptions options() {
         return current;
+    }
+
+    /** Returns the supplier's credential, if it has a usable one that differs from this one. */
+    Optional<String> otherThan(Optional<String> credential) {
+        try {
+            Optional<String> supplied = credentials.current().credential();
+            return supplied.equals(credential) ? Optional.empty() : supplied;
+        } catch (RuntimeException none) {
+            return Optional.empty(); // The next handshake reports it.
+        }
+    }
+
+    /** Records that a member has accepted this credential on an open socket. */
+    void onRenewed(String credential) {
+        current = current.withCredential(credential);
+    }
+
+    /** Whether members refuse a credential that the supplier has replaced since. */
+    boolean hasReplacement() {
+        return refusals.areOngoing() && otherThan(current.credential()).isPresent();
     }
 
     boolean hasCredential() {
@@ -83,8 +103,8 @@ final class Authentication {
      * @param round how many tries it takes to try each address once
      */
     boolean givesUpAfter(OperationFailure refusal, int round, long nowNanos) {
-        if (refusal.code() == ErrorCode.UNAUTHENTICATED && credentials.isThereAnother()) {
-            refusals.forget();
+        if (refusal.code() == ErrorCode.UNAUTHENTICATED
+                && otherThan(current.credential()).isPresent()) {
             return false;
         }
         if (awaited) {

@@ -12,6 +12,7 @@ import dev.carabiner.internal.holder.blocking.BlockedThreads;
 import dev.carabiner.internal.vertx.LibraryVersions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -70,8 +71,18 @@ public final class BlockingClient implements AutoCloseable {
      * long as its application: members may get its token later.
      */
     public static BlockingClient connectUntilClosed(ClientOptions options) {
+        return connectUntilClosed(options, Optional.empty());
+    }
+
+    /** As {@link #connectUntilClosed(ClientOptions)}, with {@linkplain CarabinerClient#connect(Vertx, ClientOptions, Supplier) a credential that changes}. */
+    public static BlockingClient connectUntilClosed(ClientOptions options, Supplier<String> credential) {
+        return connectUntilClosed(options, Optional.of(credential));
+    }
+
+    private static BlockingClient connectUntilClosed(ClientOptions options, Optional<Supplier<String>> source) {
         ClientOptions inBackground = options.connectingInBackground();
-        return connect(own -> CarabinerClient.connect(own, inBackground, Credentials.neverGivenUp(inBackground)));
+        Credentials credentials = new Credentials(inBackground, source, /* areNeverGivenUp= */ true);
+        return connect(own -> CarabinerClient.connect(own, inBackground, credentials));
     }
 
     private static BlockingClient connect(Function<Vertx, Future<CarabinerClient>> connecting) {

@@ -42,11 +42,8 @@ final class Connection implements Dialer.Successor {
     private record Greeting(MemberSocket socket, MemberProfile announced, long openedNanos) implements Open {}
 
     /** The socket carries calls. A trusted member may still owe its welcome. */
-    private record Up(MemberSocket socket, MemberProfile announced, FailoverPolicy failover) implements Open {
-        Up(MemberSocket socket, MemberProfile announced) {
-            this(socket, announced, new FailoverPolicy(announced::takesTimeouts));
-        }
-    }
+    private record Up(MemberSocket socket, MemberProfile announced, FailoverPolicy failover, CredentialRenewal renewal)
+            implements Open {}
 
     /** Before {@link #open}, and after {@link #close}. */
     private record Closed() implements Phase {}
@@ -150,10 +147,16 @@ final class Connection implements Dialer.Successor {
     }
 
     private void use(Open open) {
-        phase = new Up(open.socket(), open.announced());
+        phase = up(open.socket(), open.announced());
         authentication.onUp();
         LOG.log(Level.DEBUG, "connected to {0}", open.socket().address());
         listener.up();
+    }
+
+    private Up up(MemberSocket socket, MemberProfile announced) {
+        long now = loop.ticker().nanoTime();
+        CredentialRenewal renewal = new CredentialRenewal(socket, announced, authentication, now);
+        return new Up(socket, announced, new FailoverPolicy(announced::takesTimeouts), renewal);
     }
 
     @Override
@@ -168,7 +171,9 @@ final class Connection implements Dialer.Successor {
         if (phase instanceof Open open && message instanceof ServerMessage.Event event) {
             onEvent(open, event);
         } else if (phase instanceof Up up) {
-            if (!message.respondsTo(HealthProbe.ID)) {
+            if (message.respondsTo(CredentialRenewal.ID)) {
+                up.renewal().onResponse(message);
+            } else if (!message.respondsTo(HealthProbe.ID)) {
                 listener.onMessage(message);
             } else if (up.failover().onProbeResponse(message)) {
                 onResponse(true);
@@ -283,11 +288,13 @@ final class Connection implements Dialer.Successor {
         }
     }
 
-    /** Checks whether the member is silent; called periodically. */
+    /** Checks whether the member is silent, or the credential has changed; called periodically. */
     void tick(long nowNanos) {
         dialer.tick(nowNanos);
         if (phase instanceof Up up && up.socket().isSilentAt(nowNanos)) {
             leave(dialer.silence());
+        } else if (phase instanceof Up up) {
+            up.renewal().tick(nowNanos);
         } else if (phase instanceof Greeting greeting && isWelcomeLate(greeting, nowNanos)) {
             leave(greeting.announced().isJoining() ? "it has not joined its cluster" : dialer.silence());
         }
@@ -338,7 +345,7 @@ final class Connection implements Dialer.Successor {
         if (phase instanceof Open before) {
             before.socket().cut();
         }
-        Up moved = new Up(socket, new MemberProfile(options.frame()));
+        Up moved = up(socket, new MemberProfile(options.frame()));
         phase = moved;
         rotation.moveTo(socket.address(), socket.ip());
         socket.reportTo(this);

@@ -236,11 +236,13 @@ final class Dialer implements MemberSocket.Listener {
         }
     }
 
-    /** Ends the dials that take too long; called periodically. */
+    /** Ends the dials that take too long, and a pause once a refused credential is replaced; called periodically. */
     void tick(long nowNanos) {
         slowDials.cutIf(socket -> isTooSlow(socket, nowNanos));
         if (phase instanceof Dialing dialing && isTooSlow(dialing.socket(), nowNanos)) {
             dialing.socket().end(CloseReason.broken(silence()));
+        } else if (authentication.hasReplacement()) {
+            reconnectSoon(nowNanos);
         }
     }
 

@@ -56,6 +56,11 @@ final class MemberProfile {
         return offers(RenewalTimeout.FEATURE);
     }
 
+    /** Whether a request of this length is within the limit, if the member has announced one. */
+    boolean takes(int bytes) {
+        return frameBytes == 0 || bytes <= frameBytes;
+    }
+
     /** The most bytes of an acquire with {@code holding}; 0 if the member lacks that feature. */
     int holdingBytes() {
         return offers(AcquireArgs.HOLDING) ? frameBytes : 0;

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,7 @@ final class MemberSocket {
     private Listener listener;
     private String dialed = "";
     private boolean expectsWelcome;
+    private Optional<String> credential = Optional.empty();
     private boolean open;
     private boolean over;
 
@@ -81,6 +83,7 @@ final class MemberSocket {
     void connect(String ip, ClientOptions options, List<String> subprotocols) {
         dialed = ip;
         expectsWelcome = !subprotocols.isEmpty();
+        credential = options.credential();
         WebSocketConnectOptions handshake = handshake(ip, options);
         subprotocols.forEach(handshake::addSubProtocol);
         socket.connect(handshake).onComplete(done -> {
@@ -119,6 +122,11 @@ final class MemberSocket {
     /** Whether the handshake has offered the subprotocol. */
     boolean expectsWelcome() {
         return expectsWelcome;
+    }
+
+    /** The credential of the handshake. */
+    Optional<String> credential() {
+        return credential;
     }
 
     Address address() {

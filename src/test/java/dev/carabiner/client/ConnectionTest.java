@@ -123,7 +123,7 @@ final class ConnectionTest {
         ClientOptions options =
                 ClientOptions.of(member.url()).withCredential("wrong").connectingInBackground();
         var rotation = new AddressRotation(List.of(Address.parse(URI.create(member.url()))), () -> 0L);
-        var credentials = neverGivesUp ? Credentials.neverGivenUp(options) : new Credentials(options, Optional.empty());
+        var credentials = new Credentials(options, Optional.empty(), neverGivesUp);
         if (embedded) {
             context.put(ClientOwner.class, new ApprovingOwner());
         }
