@@ -122,6 +122,10 @@ remote:
   # The access token. Prefer the variable CARABINER_REMOTE_CREDENTIAL. Default: none.
   # credential: TOKEN
 
+  # A file with that token, in place of credential. It is read again every second, so you can replace the token without a
+  # restart. Default: none.
+  # credentialFile: /var/run/secrets/shop/token
+
   # The CAs to trust in place of those of the JVM, and the client certificate with its key. Each is PEM, or the path or
   # classpath: location of a PEM file. Default: none.
   # cacert: /etc/shop/ca.pem

@@ -141,6 +141,12 @@ enum OptionKey {
             "is put before each name of a lock or counter, to keep applications apart that share a cluster",
             "it counts toward the 512 bytes of a name"),
     REMOTE_CREDENTIAL("remote.credential", "", "text", "the access token for `remote.members`", ""),
+    REMOTE_CREDENTIAL_FILE(
+            "remote.credentialFile",
+            "",
+            "path of a file; not together with `remote.credential`",
+            "a file with that token, which is read again every second, so that you can replace the token without a restart",
+            ""),
     REMOTE_CACERT(
             "remote.cacert",
             "",

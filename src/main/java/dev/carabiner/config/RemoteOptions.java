@@ -26,6 +26,7 @@ public final class RemoteOptions {
 
     private final List<String> members;
     private final Optional<String> credential;
+    private final Optional<Path> credentialFile;
     private final String prefix;
     private final Pem authorities;
     private final Pem certificate;
@@ -80,6 +81,12 @@ public final class RemoteOptions {
     private RemoteOptions(Settings settings) {
         this.members = members(settings);
         this.credential = settings.optionalWord(OptionKey.REMOTE_CREDENTIAL, CREDENTIAL_LENGTH_LIMIT);
+        this.credentialFile = settings.text(OptionKey.REMOTE_CREDENTIAL_FILE).isEmpty()
+                ? Optional.empty()
+                : Optional.of(settings.path(OptionKey.REMOTE_CREDENTIAL_FILE));
+        if (credential.isPresent() && credentialFile.isPresent()) {
+            throw settings.refused(OptionKey.REMOTE_CREDENTIAL, "none with remote.credentialFile");
+        }
         this.prefix = settings.optionalWord(OptionKey.REMOTE_PREFIX, PREFIX_LENGTH_LIMIT)
                 .orElse("");
         this.authorities = new Pem(OptionKey.REMOTE_CACERT, settings.text(OptionKey.REMOTE_CACERT));
@@ -122,6 +129,11 @@ public final class RemoteOptions {
 
     public Optional<String> credential() {
         return credential;
+    }
+
+    /** Returns the file that has the token, without opening it. Empty if there is a {@link #credential}. */
+    public Optional<Path> credentialFile() {
+        return credentialFile;
     }
 
     /** Returns what is put before each name of a lock or counter; may be empty. */
@@ -168,6 +180,6 @@ public final class RemoteOptions {
     }
 
     private List<Object> values() {
-        return List.of(members, credential, prefix, authorities, certificate, key);
+        return List.of(members, credential, credentialFile, prefix, authorities, certificate, key);
     }
 }

@@ -2,6 +2,7 @@ package dev.carabiner.spring;
 
 import dev.carabiner.client.AsyncClient;
 import dev.carabiner.client.BlockingClient;
+import dev.carabiner.client.ClientOptions;
 import dev.carabiner.internal.vertx.LibraryVersions;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -20,6 +21,10 @@ public final class CarabinerAutoConfiguration {
     @Bean
     BlockingClient carabinerBlockingClient(ClientProperties properties) {
         LibraryVersions.require();
-        return BlockingClient.connectUntilClosed(properties.toOptions());
+        ClientOptions options = properties.toOptions();
+        return properties
+                .readCredentialFile()
+                .map(file -> BlockingClient.connectUntilClosed(options, file))
+                .orElseGet(() -> BlockingClient.connectUntilClosed(options));
     }
 }

@@ -3,6 +3,7 @@ package dev.carabiner.spring;
 import static org.springframework.util.StringUtils.hasText;
 
 import dev.carabiner.client.ClientOptions;
+import dev.carabiner.internal.base.text.CredentialFile;
 import dev.carabiner.internal.vertx.RereadTls;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -25,6 +27,7 @@ import org.springframework.util.unit.DataSize;
 record ClientProperties(
         List<String> members,
         String credential,
+        String credentialFile,
         String cacert,
         String cert,
         String key,
@@ -35,7 +38,17 @@ record ClientProperties(
         @Nullable DataSize frame) {
     static final String PREFIX = "carabiner.client";
     static final List<String> NAMES = List.of(
-            "members", "credential", "cacert", "cert", "key", "discover", "holder", "silence", "in-flight", "frame");
+            "members",
+            "credential",
+            "credential-file",
+            "cacert",
+            "cert",
+            "key",
+            "discover",
+            "holder",
+            "silence",
+            "in-flight",
+            "frame");
 
     private static final System.Logger LOG = System.getLogger(CarabinerAutoConfiguration.class.getName());
     private static final Pattern SEPARATOR = Pattern.compile("[,\\s]+");
@@ -80,6 +93,19 @@ record ClientProperties(
                 frame,
                 (others, size) -> others.withFrame((int) Math.min(size.toBytes(), Integer.MAX_VALUE)));
         return withTls(Boolean.TRUE.equals(discover) ? options.discoveringMembers() : options);
+    }
+
+    /** Reads {@code credential-file}, if it is set. */
+    Optional<CredentialFile> readCredentialFile() {
+        if (!hasText(credentialFile)) {
+            return Optional.empty();
+        }
+        if (hasText(credential)) {
+            throw new IllegalArgumentException(
+                    PREFIX + ".credential: (not shown) (expected: none with " + PREFIX + ".credential-file)");
+        }
+        String path = credentialFile.strip().replaceFirst("^file:", "");
+        return Optional.of(new CredentialFile(PREFIX + ".credential-file", path));
     }
 
     private ClientOptions addresses() {

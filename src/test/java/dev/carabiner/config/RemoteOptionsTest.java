@@ -77,6 +77,17 @@ final class RemoteOptionsTest {
     }
 
     @Test
+    void credentialFile_isReadFromItsVariable_andRefusedBesideACredential() {
+        CarabinerOptions options = CarabinerOptions.load(
+                Map.of("CARABINER_REMOTE_MEMBERS", "http://a", "CARABINER_REMOTE_CREDENTIAL_FILE", "token\n"),
+                Map.of());
+
+        assertThat(options.remote().orElseThrow().credentialFile()).contains(Path.of("token"));
+        assertThatThrownBy(() -> options.with("remote.credential", "s3cret"))
+                .hasMessage("remote.credential: (not shown) (expected: none with remote.credentialFile)");
+    }
+
+    @Test
     void pem_ofTheWrongKind_isRefusedByItsSetting() {
         TestAuthority.Leaf leaf = TestAuthority.named("locks").leaf("shop");
         RemoteOptions swapped = REMOTE.with(Map.of("remote.cacert", leaf.key(), "remote.cert", leaf.certificate()))

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -45,10 +46,12 @@ final class AutoConfigurationTest {
         String metadata = Files.readString(Path.of("src/main/resources/META-INF/spring-configuration-metadata.json"));
 
         assertThat(ClientProperties.class.getRecordComponents())
-                .extracting(component -> component.getName().replace("inFlight", "in-flight"))
+                .extracting(component ->
+                        component.getName().replaceAll("(?=[A-Z])", "-").toLowerCase(Locale.ROOT))
                 .isEqualTo(ClientProperties.NAMES)
                 .allMatch(name -> metadata.contains("\"carabiner.client." + name + '"'));
-        assertThat(new ClientProperties(List.of(), "secret", "", "", "secret", null, null, null, null, null).toString())
+        assertThat(new ClientProperties(List.of(), "secret", "", "", "", "secret", null, null, null, null, null)
+                        .toString())
                 .doesNotContain("secret");
     }
 

@@ -154,6 +154,20 @@ final class ConfigurationTest {
     }
 
     @Test
+    void credentialFile_thatIsMissingOrBesideACredential_failsTheStart(@TempDir Path folder) {
+        Path absent = folder.resolve("absent");
+        var withFile = WITH_CLIENT.withPropertyValues("carabiner.client.credential-file=file:" + absent);
+
+        withFile.run(context -> assertThat(context)
+                .getFailure()
+                .hasMessageContaining("carabiner.client.credential-file: " + absent + " (expected: "));
+        withFile.withPropertyValues("carabiner.client.credential=s3cret").run(context -> assertThat(context)
+                .getFailure()
+                .hasMessageContaining("(not shown) (expected: none with carabiner.client.credential-file)")
+                .hasMessageNotContaining("s3cret"));
+    }
+
+    @Test
     void health_followsTheDefaultOfAllIndicators() {
         var off = WITH_CLIENT.withPropertyValues("management.health.defaults.enabled=false");
 

@@ -71,7 +71,7 @@ public final class RemoteCluster {
         Context context = Contexts.createApart(vertx);
         Owner owner = new Owner(new ClusterChoice(board, new ContextTimers(context)));
         context.put(ClientOwner.class, owner);
-        return CallerPromise.call(vertx, context, () -> CarabinerClient.connect(vertx, settings.client())
+        return CallerPromise.call(vertx, context, () -> settings.connect(vertx)
                 .map(client -> new RemoteCluster(context, settings, client, owner))
                 .onSuccess(RemoteCluster::watchConnection));
     }

@@ -1,15 +1,20 @@
 package dev.carabiner.internal.remote;
 
+import dev.carabiner.client.CarabinerClient;
 import dev.carabiner.client.ClientOptions;
 import dev.carabiner.config.RemoteOptions;
 import dev.carabiner.config.TlsIdentity;
+import dev.carabiner.internal.base.text.CredentialFile;
 import dev.carabiner.internal.vertx.RereadTls;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
+import java.util.Optional;
 
 /** The settings {@code remote.*}, with the contents of their files. */
-public record RemoteSettings(ClientOptions client, String prefix) {
+public record RemoteSettings(ClientOptions client, Optional<CredentialFile> credentialFile, String prefix) {
     /**
      * Reads the files, and blocks until that is done.
      *
@@ -25,7 +30,15 @@ public record RemoteSettings(ClientOptions client, String prefix) {
         ClientOptions complete = options.readIdentity().isEmpty()
                 ? trusting
                 : trusting.withCertificate(RereadTls.identity(() -> readIdentity(options)));
-        return new RemoteSettings(complete, options.prefix());
+        Optional<CredentialFile> file =
+                options.credentialFile().map(path -> new CredentialFile("remote.credentialFile", path.toString()));
+        return new RemoteSettings(complete, file, options.prefix());
+    }
+
+    Future<CarabinerClient> connect(Vertx vertx) {
+        return credentialFile
+                .map(file -> CarabinerClient.connect(vertx, client, file))
+                .orElseGet(() -> CarabinerClient.connect(vertx, client));
     }
 
     private static PemTrustOptions readTrust(RemoteOptions options) {

@@ -3,7 +3,8 @@
  * {@code remote.members} names.
  *
  * <p>May use {@code client}, {@code config}, {@code lock.shareddata}, {@code holder},
- * {@code holder.lease}, {@code protocol}, {@code ports}, {@code values}, {@code vertx} and Vert.x.
+ * {@code holder.lease}, {@code protocol}, {@code ports}, {@code values}, {@code base.text},
+ * {@code vertx} and Vert.x.
  *
  * <p>Entry class: {@link RemoteCluster}.
  *

@@ -6,6 +6,7 @@
  * <p>May use the JDK, Vert.x, Jackson and the YAML parser; only {@link YamlText} needs that
  * optional library.
  * {@code config} reads settings with it, {@code access} reads tokens, {@code cli} reads flags.
+ * {@link CredentialFile} supplies a client with its token, and reads on a worker.
  */
 @NullMarked
 @CheckReturnValue
