@@ -81,14 +81,17 @@ class OwnCluster:
     def warning(self, answer: Answer) -> str:
         return f"{answer.address} leads to another cluster, {answer.cluster}; this client keeps to {self._own}"
 
-    def choose(self, others: list[Answer], now: float, *, has_silent: bool) -> Answer | None:
-        """Returns the member to follow, after a round over all addresses that has found the own cluster nowhere."""
+    def choose(self, others: list[Answer], now: float, *, silent: list[Address]) -> Answer | None:
+        """Returns the member to follow, after a round over all addresses that has found the own cluster nowhere.
+
+        `silent` has an address once for each of its IP addresses that has neither answered nor failed.
+        """
         if self._own is None:
             return None
         given = [other for other in others if other.address in self._given]
         chosen = [other for other in others if other.former_id and other.former_id == self._own.id]
-        chosen += [other for other in given if self._has_majority(other.cluster, given)]
-        if not has_silent or now - self._elsewhere_since >= _SILENT_ADDRESS_TIMEOUT:
+        chosen += [other for other in given if self._has_majority(other.cluster, given, silent)]
+        if not silent or now - self._elsewhere_since >= _SILENT_ADDRESS_TIMEOUT:
             chosen += [other for other in given if other.cluster.name == self._own.name and self._is_familiar(other)]
         return next(iter(chosen), None)
 
@@ -98,8 +101,13 @@ class OwnCluster:
         self._familiar, self._listed = set(), {}
         return f"this client now uses the cluster {cluster} instead of {former}; its leases are lost"
 
-    def _has_majority(self, cluster: Identity, given: list[Answer]) -> bool:
-        return len({other.address for other in given if other.cluster.matches(cluster)}) > len(self._given) / 2
+    def _has_majority(self, cluster: Identity, given: list[Answer], silent: list[Address]) -> bool:
+        def leads_there(address: Address) -> bool:  # One stale record of a name is not enough.
+            matches = [other.cluster.matches(cluster) for other in given if other.address == address]
+            return sum(matches) > (len(matches) + silent.count(address)) / 2
+
+        addresses = set(self._given)
+        return sum(map(leads_there, addresses)) > len(addresses) / 2
 
     def _is_familiar(self, answer: Answer) -> bool:
         return answer.address in self._familiar or answer.resolved in self._listed

@@ -41,7 +41,7 @@ class Round:
         self._failures: list[CarabinerError] = []
         self._accepted = False  # Whether a member has taken the credential, even if it is still joining.
         self._others: dict[Answer, Socket] = {}  # Members of other clusters. They wait for the end of the round.
-        self._has_silent = False
+        self._silent: list[Address] = []
         self._is_over = False
 
     async def run(self, addresses: list[Address], left: Address | None) -> Socket:
@@ -56,7 +56,7 @@ class Round:
         try:
             if socket := await _first_of(attempts):
                 return socket
-            if chosen := self._cluster.choose(list(self._others), now(), has_silent=self._has_silent):
+            if chosen := self._cluster.choose(list(self._others), now(), silent=self._silent):
                 return self._others.pop(chosen)
         finally:
             self._is_over = True
@@ -72,7 +72,8 @@ class Round:
             lookup = off_loop(lambda: getaddrinfo(address.host, address.port, type=SOCK_STREAM))
             found = await asyncio.wait_for(lookup, _LOOKUP_TIMEOUT)
         except (OSError, asyncio.TimeoutError) as error:
-            self._has_silent |= isinstance(error, asyncio.TimeoutError)
+            if isinstance(error, asyncio.TimeoutError):
+                self._silent.append(address)
             self._failures.append(failure("unavailable", f"{address}: cannot resolve its name: {error!r}"))
             return None
         ips = list({str(entry[4][0]) for entry in found})
@@ -95,7 +96,7 @@ class Round:
             socket.close()
             raise
         except asyncio.TimeoutError:
-            self._has_silent = True
+            self._silent.append(address)
             error = failure("unavailable", f"{address}: no welcome within {_DIAL_TIMEOUT} s")
         except CarabinerError as refused:
             error = refused

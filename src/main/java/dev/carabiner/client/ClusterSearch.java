@@ -1,5 +1,6 @@
 package dev.carabiner.client;
 
+import java.util.stream.Stream;
 import dev.carabiner.client.OwnCluster.Answer;
 import dev.carabiner.client.OwnCluster.Round;
 import dev.carabiner.internal.ports.Timers;
@@ -108,18 +109,15 @@ final class ClusterSearch implements MemberSocket.Listener {
         endUnlessWaiting();
     }
 
-    private boolean isWaiting() {
-        return !resolving.isEmpty() || !spares.isEmpty();
-    }
-
     private void endUnlessWaiting() {
-        if (!isWaiting()) {
+        if (resolving.isEmpty() && spares.isEmpty()) {
             end();
         }
     }
 
     private void end() {
-        round.tryComplete(new Round(answers, isWaiting()));
+        Stream<Address> silent = Stream.concat(resolving.stream(), spares.stream().map(MemberSocket::address));
+        round.tryComplete(new Round(answers, silent.toList()));
     }
 
     /** Fails the search, so that nobody decides by a part of a round. */

@@ -1,5 +1,6 @@
 package dev.carabiner.client;
 
+import java.util.Collections;
 import dev.carabiner.internal.protocol.ClusterIdentity;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -31,11 +32,19 @@ final class OwnCluster {
     /**
      * What all addresses have said at about the same time.
      *
-     * @param anySilent whether an address has neither answered nor failed
+     * @param silent has an address once for each of its IP addresses that has neither answered nor failed
      */
-    record Round(List<Answer> answers, boolean anySilent) {
+    record Round(List<Answer> answers, List<Address> silent) {
         Round {
             answers = List.copyOf(answers);
+            silent = List.copyOf(silent);
+        }
+
+        /** Whether most of its IP addresses that have not failed lead there. One stale record of a name does not. */
+        boolean leads(Address address, ClusterIdentity cluster) {
+            List<Answer> here = answers.stream().filter(answer -> answer.address().equals(address)).toList();
+            long there = here.stream().filter(answer -> answer.cluster().matches(cluster)).count();
+            return 2 * there > here.size() + Collections.frequency(silent, address);
         }
     }
 
@@ -95,16 +104,17 @@ final class OwnCluster {
         if (round.answers().stream().anyMatch(answer -> !isAnother(answer.cluster()))) {
             return false;
         }
-        List<Answer> there = round.answers().stream()
-                .filter(answer ->
-                        given.contains(answer.address()) && answer.cluster().matches(other))
-                .toList();
-        if (succeedsOwn || 2 * there.stream().map(Answer::address).distinct().count() > given.size()) {
+        long leadingThere = given.stream().filter(address -> round.leads(address, other)).count();
+        if (succeedsOwn || 2 * leadingThere > given.size()) {
             return true;
         }
-        return other.name().equals(identity.orElseThrow().name())
-                && there.stream().flatMap(answer -> answer.aliases().stream()).anyMatch(familiar::contains)
-                && (!round.anySilent() || nowNanos - firstStrangerNanos >= SILENCE_TIMEOUT.toNanos());
+        boolean isAtFamiliarAddress = round.answers().stream()
+                .filter(answer -> given.contains(answer.address()) && answer.cluster().matches(other))
+                .flatMap(answer -> answer.aliases().stream())
+                .anyMatch(familiar::contains);
+        return isAtFamiliarAddress
+                && other.name().equals(identity.orElseThrow().name())
+                && (round.silent().isEmpty() || nowNanos - firstStrangerNanos >= SILENCE_TIMEOUT.toNanos());
     }
 
     /** Records that the client uses this member, which ends the outage. */

@@ -31,7 +31,7 @@ final class OwnClusterTest {
 
     /** Whether the client follows the cluster of the first answer, if the other addresses refuse. */
     private boolean follows(Answer... answers) {
-        return own.follows(answers[0].cluster(), false, new Round(List.of(answers), false), 0);
+        return own.follows(answers[0].cluster(), false, new Round(List.of(answers), List.of()), 0);
     }
 
     @BeforeEach
@@ -57,9 +57,22 @@ final class OwnClusterTest {
     }
 
     @Test
+    void follows_aName_onlyIfMostOfItsIpAddressesLeadThere_notCountingThoseThatRefuse() {
+        OwnCluster behindAName = new OwnCluster(List.of(address("a")));
+        behindAName.keepTo(at("a", OWN));
+        List<Answer> one = List.of(at("a", OTHER_NAME));
+        List<Answer> two = List.of(at("a", OTHER_NAME), new Answer(address("a"), "10.0.1.1", OTHER_NAME));
+        List<Address> silent = List.of(address("a"));
+
+        assertThat(behindAName.follows(OTHER_NAME, false, new Round(one, silent), 0)).isFalse();
+        assertThat(behindAName.follows(OTHER_NAME, false, new Round(two, silent), 0)).isTrue();
+        assertThat(behindAName.follows(OTHER_NAME, false, new Round(one, List.of()), 0)).isTrue();
+    }
+
+    @Test
     void follows_whileTheOwnClusterAnswersAnywhere_never() {
         Round round =
-                new Round(List.of(at("a", SAME_NAME), at("b", SAME_NAME), at("c", SAME_NAME), at("e", OWN)), false);
+                new Round(List.of(at("a", SAME_NAME), at("b", SAME_NAME), at("c", SAME_NAME), at("e", OWN)), List.of());
 
         assertThat(own.follows(SAME_NAME, true, round, 0)).isFalse();
     }
@@ -75,7 +88,7 @@ final class OwnClusterTest {
 
     @Test
     void follows_aFamiliarAddressBesideASilentOne_onlyAfterAMinute() {
-        Round round = new Round(List.of(at("a", SAME_NAME)), true);
+        Round round = new Round(List.of(at("a", SAME_NAME)), List.of(address("d")));
         assertThat(own.addStranger(at("a", SAME_NAME), 7)).isTrue();
         assertThat(own.addStranger(at("a", SAME_NAME), 8)).isFalse();
 
@@ -85,7 +98,7 @@ final class OwnClusterTest {
 
     @Test
     void follows_aMemberThatServedTheOwnCluster_atAnyAddressAtOnce() {
-        assertThat(own.follows(SAME_NAME, true, new Round(List.of(at("e", SAME_NAME)), true), 0))
+        assertThat(own.follows(SAME_NAME, true, new Round(List.of(at("e", SAME_NAME)), List.of(address("d"))), 0))
                 .isTrue();
     }
 

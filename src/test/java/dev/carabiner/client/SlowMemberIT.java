@@ -33,6 +33,7 @@ final class SlowMemberIT {
         first.greet(socket -> FakeMember.say(
                 socket,
                 JsonObject.of("event", "welcome", "data", JsonObject.of("features", WelcomeDocument.FEATURES))));
+        second.greet(socket -> FakeMember.say(socket, JsonObject.of("event", "welcome", "data", JsonObject.of())));
         second.echo();
         link = new ReconnectingSocket(
                 vertx,

@@ -15,6 +15,8 @@ public record ClusterIdentity(String name, Optional<String> id) {
     /** The field of {@code welcome} with the id that the member served before, if it has changed meanwhile. */
     public static final String FORMER_ID = "formerClusterId";
 
+    private static final int TEXT_LIMIT = 300;
+
     /** Reads a {@code welcome}, or the result of {@code cluster.get}. */
     public static ClusterIdentity of(JsonObject document) {
         return new ClusterIdentity(
@@ -31,8 +33,9 @@ public record ClusterIdentity(String name, Optional<String> id) {
         return new ClusterIdentity(name, Optional.empty());
     }
 
+    /** Is fit for a log, although an unknown peer may have chosen the text. */
     @Override
     public String toString() {
-        return name + id.map(known -> " (id " + known + ")").orElse("");
+        return BadRequests.printable(name + id.map(known -> " (id " + known + ")").orElse(""), TEXT_LIMIT);
     }
 }
