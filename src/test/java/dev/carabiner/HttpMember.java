@@ -10,6 +10,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** A member, reached over HTTP. Its leases last ten minutes, and end with no process. */
 public record HttpMember(String url) {
@@ -20,6 +21,11 @@ public record HttpMember(String url) {
     /** Returns {@code raft} of {@code /v1/cluster}. */
     public JsonObject raft() {
         return send(request("/v1/cluster")).getJsonObject("raft");
+    }
+
+    /** Returns {@code clusterId} of {@code /v1/cluster}; null for a member of 0.5.0 or older. */
+    public @Nullable String clusterId() {
+        return send(request("/v1/cluster")).getString("clusterId");
     }
 
     /** Returns what is left of the first lease of a lock. */

@@ -21,6 +21,8 @@
  *       member logs it, and responds with {@code internal}.
  *   <li>Until the member has joined, each request fails with {@code unavailable}, except those that
  *       recover from a lost quorum ({@link JoiningOperations}).
+ *   <li>A session returns no grant or count from registers with another cluster id before it counts
+ *       as outdated ({@link IdentifiedOperations}).
  * </ul>
  */
 @NullMarked

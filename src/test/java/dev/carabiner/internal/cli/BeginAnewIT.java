@@ -67,11 +67,13 @@ class BeginAnewIT {
         awaitReady(third);
         awaitState(0, "whole");
         long kept = acquire("kept");
+        String id = get(0, "/v1/cluster").getString("clusterId");
         assertRefused(admin, 0, "n0", "member: n0, but the voters have a leader");
 
         second.close();
         third.close();
         awaitState(0, "lost: no quorum");
+        assertThat(get(0, "/v1/cluster").getString("clusterId")).isNotNull().isEqualTo(id);
         ChildProcess again = node(1, "127.0.0.4");
         again.awaitError("no quorum", TIMEOUT);
         awaitState(0, "The state of 127.0.0.2:" + ports.get(1) + " is lost. Waiting for 127.0.0.3:");
@@ -104,6 +106,7 @@ class BeginAnewIT {
                 .anyMatch(line -> line.matches(".*by=\"viewer\".* result=\"forbidden.*"))
                 .anyMatch(line -> line.contains("member=\"n0\" reason=\"drill\" result=\"done\""));
         awaitState(1, "whole");
+        assertThat(get(1, "/v1/cluster").getString("clusterId")).isEqualTo(id);
         assertThat(get(1, "/v1/cluster").getJsonObject("raft").fieldNames()).doesNotContain("survivor");
     }
 

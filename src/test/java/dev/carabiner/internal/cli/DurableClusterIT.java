@@ -28,6 +28,7 @@ final class DurableClusterIT {
             nodes.start(0, 1, 2);
             nodes.awaitWhole();
             String group = nodes.at(0).raft().getString("group");
+            String id = nodes.at(0).clusterId();
 
             int leader = nodes.leader();
             int follower = (leader + 1) % DurableNodes.COUNT;
@@ -58,6 +59,8 @@ final class DurableClusterIT {
             nodes.awaitWhole();
             assertThat(nodes.at(0).remainingMillis("before-stop0")).isLessThan(full - 5_000);
             assertAllKept(nodes, group);
+
+            assertThat(nodes.at(2).clusterId()).isNotNull().isEqualTo(id);
 
             leases.forEach(lease -> lease.assertSucceededAt(nodes.at(0)));
         }

@@ -1,7 +1,9 @@
 package dev.carabiner.internal.consensus.host;
 
+import dev.carabiner.internal.base.timing.Deadlines;
 import dev.carabiner.internal.consensus.seat.ConsensusListener;
 import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.ports.ClusterId;
 import dev.carabiner.internal.ports.Register;
 import dev.carabiner.internal.ports.Timers;
 import io.vertx.core.Future;
@@ -26,6 +28,7 @@ final class ClusterIdRegister implements ConsensusListener {
 
     private static final Logger LOG = System.getLogger(ClusterIdRegister.class.getName());
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(200);
+    private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(2);
 
     private final Register register;
     private final Supplier<Optional<Generation>> generation;
@@ -61,20 +64,12 @@ final class ClusterIdRegister implements ConsensusListener {
         return known;
     }
 
-    /** Reads the id, unless it was read in the present generation. Callers share one read. */
-    Future<Void> read() {
-        Optional<Generation> present = generation.get();
-        if (present.isEmpty()) {
-            return Future.failedFuture("this member is in no group");
-        }
-        if (reading.isComplete() && !present.equals(readIn)) {
-            long leftBefore = groupsLeft;
-            reading = readOrCreate()
-                    .compose(id -> groupsLeft == leftBefore
-                            ? adopt(id, present.get())
-                            : Future.failedFuture("this member has left its group"));
-        }
-        return reading;
+    /** See {@link ClusterId#confirm}. */
+    Future<Void> confirm() {
+        return generation
+                .get()
+                .map(present -> new Deadlines(timers).within(CONFIRM_TIMEOUT, "read of the cluster id", read(present)))
+                .orElseGet(() -> Future.failedFuture("this member is in no group"));
     }
 
     /** The next group may have other registers, or continue these. */
@@ -92,10 +87,20 @@ final class ClusterIdRegister implements ConsensusListener {
     private void check() {
         if (!closed) {
             timers.within(CHECK_INTERVAL, this::check);
-            if (generation.get().isPresent()) {
-                Future<Void> unused = read(); // After a failure, the next check reads again.
-            }
+            var unused = generation.get().map(this::read); // After a failure, the next check reads again.
         }
+    }
+
+    /** Reads the id, unless it was read in this generation. Callers share one read. */
+    private Future<Void> read(Generation present) {
+        if (reading.isComplete() && !readIn.equals(Optional.of(present))) {
+            long leftBefore = groupsLeft;
+            reading = readOrCreate()
+                    .compose(id -> groupsLeft == leftBefore
+                            ? adopt(id, present)
+                            : Future.failedFuture("this member has left its group"));
+        }
+        return reading;
     }
 
     private Future<String> readOrCreate() {

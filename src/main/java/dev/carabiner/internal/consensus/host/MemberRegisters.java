@@ -176,9 +176,7 @@ public final class MemberRegisters implements LiveMembers, CounterTable {
 
             @Override
             public Future<Void> confirm() {
-                return clusterId.known().isConfirmed()
-                        ? Future.succeededFuture()
-                        : call(clusterId::read).timeout(QUORUM_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+                return clusterId.known().isConfirmed() ? Future.succeededFuture() : call(clusterId::confirm);
             }
         };
     }

@@ -166,6 +166,14 @@ channels:
               properties:
                 member: {$ref: '#/components/schemas/MemberName'}
                 cluster: {type: string}
+                clusterId:
+                  type: string
+                  description: |
+                    A random text that lasts as long as the leases and counters do. If it changes, the member closes
+                    the socket with 1012. Members of 0.5.0 or older omit the field.
+                formerClusterId:
+                  type: string
+                  description: The id that this member served before, if it has moved to other registers since its start.
                 voters:
                   type: array
                   description: The members that keep the registers.

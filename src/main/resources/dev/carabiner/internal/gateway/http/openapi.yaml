@@ -1139,6 +1139,7 @@ paths:
                 whole:
                   value:
                     cluster: shop
+                    clusterId: 6f1c2a9e-3b7d-4e58-9a40-d2c81f5b7e63
                     member: node-1
                     consistency: raft
                     members: 4
@@ -1935,6 +1936,11 @@ components:
       required: [cluster, member, consistency, members, raft, version, started, format]
       properties:
         cluster: {type: string}
+        clusterId:
+          type: string
+          description: |
+            A random text that lasts as long as the leases and counters do. It tells two clusters of one name apart.
+            Absent at members of 0.5.0 or older, and at one that has not had a quorum since its start.
         member: {$ref: '#/components/schemas/MemberName'}
         consistency:
           type: string

@@ -1,0 +1,137 @@
+package dev.carabiner.internal.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import dev.carabiner.HttpMember;
+import dev.carabiner.Platform;
+import dev.carabiner.ReleasedJar;
+import dev.carabiner.TestJvm;
+import dev.carabiner.cluster.TestCluster;
+import dev.carabiner.internal.gateway.RawPeer;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The id of a cluster of two processes, each of which may also serve alone. */
+final class ClusterIdIT {
+    private final String cluster = "id-it-" + UUID.randomUUID();
+    private final List<Integer> ports = List.copyOf(TestCluster.freePorts(4));
+    private final List<ChildProcess> started = new ArrayList<>();
+
+    @TempDir
+    private Path folder;
+
+    @AfterEach
+    void stopAll() {
+        started.forEach(ChildProcess::close);
+    }
+
+    @Test
+    void id_throughAnUpgradeAndARollback_staysTheSame() throws Exception {
+        ChildProcess old = released(0, "old");
+        assertThat(at(0).clusterId()).isNull();
+        ChildProcess upgraded = current(1, 0, "upgraded");
+        String id = at(1).clusterId();
+        assertThat(id).isNotNull();
+        stop(old);
+
+        // With an empty directory, so that 0.5.0 has to download the id, and store it.
+        ChildProcess rolledBack = released(0, "rolled-back");
+        stop(upgraded);
+        stop(rolledBack);
+        current(0, 1, "rolled-back");
+
+        assertThat(at(0).clusterId()).isEqualTo(id);
+    }
+
+    @Test
+    void member_whoseGroupLosesAMerge_closesItsSockets_andNamesItsFormerId() throws Exception {
+        Platform.assumeSignals();
+        ChildProcess older = ready(ChildProcess.start(folder, inMemory(), node(0, 1)));
+        String winning = at(0).clusterId();
+        older.signal("STOP"); // So the second member forms a group of its own.
+        ready(ChildProcess.start(folder, inMemory(), node(1, 1)));
+        String losing = at(1).clusterId();
+        assertThat(losing).isNotEqualTo(winning);
+
+        try (RawPeer moving = new RawPeer(port(1))) {
+            assertThat(welcome(moving, 1).getMap())
+                    .containsEntry("clusterId", losing)
+                    .doesNotContainKey("formerClusterId");
+            older.signal("CONT");
+            assertThat(moving.readCloseCode()).isEqualTo(1012);
+        }
+
+        try (RawPeer again = new RawPeer(port(1))) {
+            assertThat(welcome(again, 1).getMap())
+                    .containsEntry("clusterId", winning)
+                    .containsEntry("formerClusterId", losing);
+        }
+        assertThat(at(0).clusterId()).isEqualTo(winning);
+    }
+
+    private ChildProcess released(int member, String directory) throws InterruptedException {
+        return ready(ChildProcess.startRelease(ReleasedJar.V0_5_0.path(), folder, durable(directory), node(member, 1)));
+    }
+
+    @CanIgnoreReturnValue
+    private ChildProcess current(int member, int listed, String directory) throws InterruptedException {
+        return ready(ChildProcess.start(folder, durable(directory), node(member, listed)));
+    }
+
+    private Map<String, String> inMemory() {
+        return Map.of("CARABINER_CLUSTER_NAME", cluster);
+    }
+
+    private Map<String, String> durable(String directory) {
+        return Map.of(
+                "CARABINER_CLUSTER_NAME",
+                cluster,
+                "CARABINER_DATA_DIR",
+                folder.resolve(directory).toString());
+    }
+
+    /** @param listed the only member in {@code cluster.join} */
+    private String[] node(int member, int listed) {
+        return "node --name n%d --cluster-port 0 --mesh-port %d --port %d --join 127.0.0.1:%d"
+                .formatted(member, ports.get(member), port(member), ports.get(listed))
+                .split(" ", -1);
+    }
+
+    @CanIgnoreReturnValue
+    private ChildProcess ready(ChildProcess process) throws InterruptedException {
+        started.add(process);
+        process.awaitStart(TestJvm.TIMEOUT);
+        return process;
+    }
+
+    private static void stop(ChildProcess process) throws InterruptedException {
+        process.terminate();
+        assertThat(process.awaitExit(TestJvm.TIMEOUT)).isZero();
+    }
+
+    private JsonObject welcome(RawPeer peer, int member) throws IOException {
+        peer.readTimeout(TestJvm.TIMEOUT);
+        assertThat(peer.upgrade(port(member), "Sec-WebSocket-Protocol: carabiner.v1")
+                        .status())
+                .isEqualTo(101);
+        assertThat(peer.readJson().getString("event")).isEqualTo("hello");
+        return peer.readJson().getJsonObject("data");
+    }
+
+    private HttpMember at(int member) {
+        return new HttpMember("http://127.0.0.1:" + port(member));
+    }
+
+    private int port(int member) {
+        return ports.get(2 + member);
+    }
+}
