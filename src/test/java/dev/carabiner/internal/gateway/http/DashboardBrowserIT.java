@@ -126,6 +126,17 @@ class DashboardBrowserIT {
     }
 
     @Test
+    void clusterId_isShown_ifTheMemberHasOne() throws Exception {
+        JsonObject cluster = ShopDocuments.cluster("whole: all 3 voters are present", 1);
+        member.answer("cluster.get", cluster.copy().put("clusterId", "6f1c2a9e"));
+        open();
+        browser.awaitText("cluster-id", "Cluster id 6f1c2a9e");
+
+        member.answer("cluster.get", cluster);
+        browser.awaitValue("document.getElementById('cluster-id').checkVisibility()", "false");
+    }
+
+    @Test
     void unusableFile_isNamed_forAsLongAsTheMemberSaysSo() throws Exception {
         JsonObject cluster = ShopDocuments.cluster("whole: all 3 voters are present", 1);
         member.answer("cluster.get", cluster.copy().put("unusableFiles", JsonArray.of("auth.tokens", "http.tls.key")));

@@ -136,6 +136,7 @@ export class Health {
     const name = cluster.value?.cluster ?? session.cluster;
     const alarm = told.level === 'bad' ? '✕ ' : told.level === 'warn' || warnings.length > 0 ? '! ' : '';
     write(at('cluster-name'), name ?? 'Carabiner');
+    write(at('cluster-id'), cluster.value?.clusterId ? `Cluster id ${cluster.value.clusterId}` : '');
     write(
       at('where'),
       [
