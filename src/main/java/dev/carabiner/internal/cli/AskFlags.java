@@ -3,7 +3,9 @@ package dev.carabiner.internal.cli;
 import dev.carabiner.client.ClientOptions;
 import dev.carabiner.internal.cli.terminal.ExitStatus;
 import dev.carabiner.internal.cli.terminal.Terminal;
+import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import java.util.function.Function;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -29,6 +31,10 @@ final class AskFlags {
 
     int run(Terminal terminal, ConnectedCommand.Work work) throws InterruptedException {
         return new ConnectedCommand(terminal, client).run(work);
+    }
+
+    int runWithVertx(Terminal terminal, Function<Vertx, ConnectedCommand.Work> work) throws InterruptedException {
+        return new ConnectedCommand(terminal, client).runWithVertx(work);
     }
 
     /** Sends a request, and shows the response in the form that the user chose. */

@@ -5,6 +5,8 @@ import dev.carabiner.internal.base.text.ShellWords;
 import dev.carabiner.internal.cli.terminal.ExitStatus;
 import dev.carabiner.internal.cli.terminal.Terminal;
 import dev.carabiner.internal.cli.terminal.TextTable;
+import dev.carabiner.internal.protocol.ClusterIdentity;
+import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.File;
@@ -60,7 +62,12 @@ final class ClusterCommand implements Callable<Integer> {
             return flags.ask(terminal, "cluster.beginAnew", args, response -> terminal.out()
                     .println("begun anew as group " + TextTable.printable(response.getString("group"))));
         }
-        return flags.ask(terminal, "cluster.get", new JsonObject(), this::show);
+        return flags.runWithVertx(terminal, vertx -> client -> {
+            Future<List<String>> warning = AddressSurvey.warning(vertx, flags.options(terminal));
+            flags.show(terminal, ConnectedCommand.result(client.call("cluster.get", new JsonObject())), this::show);
+            ConnectedCommand.result(warning).forEach(line -> terminal.complain(TextTable.printable(line)));
+            return ExitStatus.OK;
+        });
     }
 
     private void show(JsonObject cluster) {
@@ -74,6 +81,7 @@ final class ClusterCommand implements Callable<Integer> {
                 cluster.getValue("format", "-").toString(),
                 cluster.getString("started"));
         table.print(terminal.out());
+        ClusterIdentity.of(cluster).id().ifPresent(id -> terminal.out().println("id: " + TextTable.printable(id)));
         files(cluster).forEach(line -> terminal.out().println(TextTable.printable(line)));
         priorities(raft).ifPresent(line -> terminal.out().println(TextTable.printable(line)));
         String state = raft.getString("state", "unknown");

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 
 /** Connects to the cluster, lets a command do its work there, and disconnects. */
 final class ConnectedCommand {
@@ -41,6 +42,11 @@ final class ConnectedCommand {
 
     /** Connects and does the work. Prints a failure in one line, and returns the exit status. */
     int run(Work work) throws InterruptedException {
+        return runWithVertx(vertx -> work);
+    }
+
+    /** As {@link #run}, for work that also uses the client's Vert.x. */
+    int runWithVertx(Function<Vertx, Work> work) throws InterruptedException {
         ClientOptions options;
         try {
             options = flags.options(terminal);
@@ -55,7 +61,7 @@ final class ConnectedCommand {
         try {
             CarabinerClient client = result(CarabinerClient.connect(vertx, options));
             ProcessLog.started();
-            return workAt(client, work);
+            return workAt(client, work.apply(vertx));
         } catch (ExecutionException failure) {
             terminal.complain(ConnectionAdvice.explain(failure, options));
             return status(failure);
