@@ -1,6 +1,5 @@
 package dev.carabiner.client;
 
-import java.util.stream.Stream;
 import dev.carabiner.client.OwnCluster.Answer;
 import dev.carabiner.client.OwnCluster.Round;
 import dev.carabiner.internal.ports.Timers;
@@ -12,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Searches for the client's own cluster after it has met another one. It opens a spare socket to each IP
@@ -116,7 +116,8 @@ final class ClusterSearch implements MemberSocket.Listener {
     }
 
     private void end() {
-        Stream<Address> silent = Stream.concat(resolving.stream(), spares.stream().map(MemberSocket::address));
+        Stream<Address> silent =
+                Stream.concat(resolving.stream(), spares.stream().map(MemberSocket::address));
         round.tryComplete(new Round(answers, silent.toList()));
     }
 

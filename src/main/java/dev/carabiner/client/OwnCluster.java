@@ -1,8 +1,8 @@
 package dev.carabiner.client;
 
-import java.util.Collections;
 import dev.carabiner.internal.protocol.ClusterIdentity;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -42,8 +42,12 @@ final class OwnCluster {
 
         /** Whether most of its IP addresses that have not failed lead there. One stale record of a name does not. */
         boolean leads(Address address, ClusterIdentity cluster) {
-            List<Answer> here = answers.stream().filter(answer -> answer.address().equals(address)).toList();
-            long there = here.stream().filter(answer -> answer.cluster().matches(cluster)).count();
+            List<Answer> here = answers.stream()
+                    .filter(answer -> answer.address().equals(address))
+                    .toList();
+            long there = here.stream()
+                    .filter(answer -> answer.cluster().matches(cluster))
+                    .count();
             return 2 * there > here.size() + Collections.frequency(silent, address);
         }
     }
@@ -104,12 +108,14 @@ final class OwnCluster {
         if (round.answers().stream().anyMatch(answer -> !isAnother(answer.cluster()))) {
             return false;
         }
-        long leadingThere = given.stream().filter(address -> round.leads(address, other)).count();
+        long leadingThere =
+                given.stream().filter(address -> round.leads(address, other)).count();
         if (succeedsOwn || 2 * leadingThere > given.size()) {
             return true;
         }
         boolean isAtFamiliarAddress = round.answers().stream()
-                .filter(answer -> given.contains(answer.address()) && answer.cluster().matches(other))
+                .filter(answer ->
+                        given.contains(answer.address()) && answer.cluster().matches(other))
                 .flatMap(answer -> answer.aliases().stream())
                 .anyMatch(familiar::contains);
         return isAtFamiliarAddress

@@ -64,9 +64,12 @@ final class OwnClusterTest {
         List<Answer> two = List.of(at("a", OTHER_NAME), new Answer(address("a"), "10.0.1.1", OTHER_NAME));
         List<Address> silent = List.of(address("a"));
 
-        assertThat(behindAName.follows(OTHER_NAME, false, new Round(one, silent), 0)).isFalse();
-        assertThat(behindAName.follows(OTHER_NAME, false, new Round(two, silent), 0)).isTrue();
-        assertThat(behindAName.follows(OTHER_NAME, false, new Round(one, List.of()), 0)).isTrue();
+        assertThat(behindAName.follows(OTHER_NAME, false, new Round(one, silent), 0))
+                .isFalse();
+        assertThat(behindAName.follows(OTHER_NAME, false, new Round(two, silent), 0))
+                .isTrue();
+        assertThat(behindAName.follows(OTHER_NAME, false, new Round(one, List.of()), 0))
+                .isTrue();
     }
 
     @Test

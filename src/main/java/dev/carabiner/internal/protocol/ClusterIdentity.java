@@ -36,6 +36,7 @@ public record ClusterIdentity(String name, Optional<String> id) {
     /** Is fit for a log, although an unknown peer may have chosen the text. */
     @Override
     public String toString() {
-        return BadRequests.printable(name + id.map(known -> " (id " + known + ")").orElse(""), TEXT_LIMIT);
+        return BadRequests.printable(
+                name + id.map(known -> " (id " + known + ")").orElse(""), TEXT_LIMIT);
     }
 }

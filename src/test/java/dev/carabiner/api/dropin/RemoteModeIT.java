@@ -6,8 +6,8 @@ import static dev.carabiner.cluster.TestCluster.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.hazelcast.map.IMap;
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.map.IMap;
 import dev.carabiner.Carabiner;
 import dev.carabiner.ReleasedJar;
 import dev.carabiner.TestAuthority;
@@ -232,7 +232,8 @@ final class RemoteModeIT {
     @Test
     void newcomer_thatMissedTheChoiceOfAnother_givesWayOnceThatEntryIsRestored() throws Exception {
         HazelcastInstance hazelcast = applications.instance(0);
-        CarabinerClusterManager first = new CarabinerClusterManager(hazelcast, meshApart().with(remote(node)));
+        CarabinerClusterManager first =
+                new CarabinerClusterManager(hazelcast, meshApart().with(remote(node)));
         assertThat(await(count(applications.start(first)))).isEqualTo(1);
         try (ThreeMembers other = ThreeMembers.start(1, 0, Map.of())) {
             CarabinerClusterManager newcomer = applications.manager(1, remote(other));
