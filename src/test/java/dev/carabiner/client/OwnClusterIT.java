@@ -36,6 +36,8 @@ final class OwnClusterIT {
 
     private final AtomicInteger changes = new AtomicInteger();
     private Vertx vertx;
+
+    @SuppressWarnings("NullAway.Init") // Each test connects.
     private ReconnectingSocket link;
 
     @BeforeEach
