@@ -70,6 +70,7 @@ public final class ClusterChoice {
             return Future.failedFuture(mismatch(cluster, chosen.get(), "this process"));
         }
         if (chosen.isPresent() && !idWithdrawn && chosen.get().matches(cluster)) {
+            withoutMember = Duration.ZERO;
             if (chosen.get().id().isEmpty() && cluster.id().isPresent()) {
                 // The nodes were upgraded. The renewals of this process must not wait for Hazelcast.
                 chosen = Optional.of(cluster);
@@ -99,11 +100,25 @@ public final class ClusterChoice {
         }
         timers.after(TICK_INTERVAL, () -> watch(hasMember));
         withoutMember = hasMember.getAsBoolean() ? Duration.ZERO : withoutMember.plus(TICK_INTERVAL);
-        if (!idWithdrawn && withoutMember.compareTo(ID_TIMEOUT) > 0) {
-            idWithdrawn = true;
-            comparisonDue = true;
+        if (isLongWithoutMember() && !idWithdrawn && chosen.isPresent() && claiming.isComplete()) {
+            withdrawId(chosen.get());
         }
         compareIfDue();
+    }
+
+    private boolean isLongWithoutMember() {
+        return withoutMember.compareTo(ID_TIMEOUT) > 0;
+    }
+
+    /**
+     * Waits until Hazelcast answers. If that is stuck too, as after the loss of a host, this process keeps its
+     * id meanwhile, and so can return to its cluster at once.
+     */
+    private void withdrawId(ClusterIdentity own) {
+        claiming = board.readOthers().compose(answered -> {
+            idWithdrawn = isLongWithoutMember();
+            return idWithdrawn ? claim(own.withoutId()) : Future.succeededFuture();
+        });
     }
 
     /** Compares again, as after this process has joined the other side of a split of Hazelcast. */

@@ -26,6 +26,8 @@ final class ClusterChoiceTest {
     private final Set<String> withoutMember = new HashSet<>();
     private final Set<String> withoutEntry = new HashSet<>();
 
+    private Future<Void> hazelcastAnswers = Future.succeededFuture();
+
     /** Each step takes effect after a random delay. */
     private ClusterChoice process(String name) {
         ClusterChoice process = new ClusterChoice(
@@ -58,7 +60,7 @@ final class ClusterChoiceTest {
     private Future<Void> later() {
         Promise<Void> due = Promise.promise();
         var unused = time.after(Duration.ofMillis(1 + random.nextInt(20)), due::complete);
-        return due.future();
+        return due.future().compose(now -> hazelcastAnswers);
     }
 
     private boolean mayUse(ClusterChoice process, ClusterIdentity cluster) {
@@ -130,6 +132,22 @@ final class ClusterChoiceTest {
         assertThat(cutOff.conflict()).isPresent();
         assertThat(mayUse(cutOff, EAST_AGAIN)).isTrue();
         assertThat(cutOff.conflict()).isEmpty();
+    }
+
+    @Test
+    void process_afterALongOutage_returnsToItsClusterWhileHazelcastIsStuck() {
+        ClusterChoice process = using("one", EAST);
+        Promise<Void> expelled = Promise.promise();
+        hazelcastAnswers = expelled.future();
+        withoutMember.add("one");
+        time.passMillis(30_000);
+
+        assertThat(process.choose(EAST).succeeded()).isTrue();
+
+        withoutMember.clear();
+        expelled.complete();
+        time.passMillis(5_000);
+        assertThat(published).containsEntry("one", EAST);
     }
 
     @Test
