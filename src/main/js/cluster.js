@@ -28,6 +28,9 @@ export class OwnCluster {
   #given;
   /** @type {Set<string>} The given addresses at which the own cluster has answered, or which it has listed. */
   #familiar = new Set();
+  /** @type {string[]} What it has listed last. A given name may stand for one of these. */
+  #listed = [];
+  #lastMemberHadId = false;
   /** @type {Map<string, ClusterWelcome>} The addresses that have led to other clusters in this outage. */
   #elsewhere = new Map();
   /** When the first of them did. */
@@ -59,11 +62,13 @@ export class OwnCluster {
     this.#elsewhere.forEach((_, other) => this.#familiar.delete(other)); // Those clusters run beside the own one.
     this.#elsewhere.clear();
     this.#elsewhereSince = Infinity;
+    this.#lastMemberHadId = Boolean(welcome.clusterId);
     this.listed([url]);
   }
 
   /** @param {string[]} urls of members of the own cluster */
   listed(urls) {
+    this.#listed = urls;
     this.#given.filter(url => urls.includes(url)).forEach(url => this.#familiar.add(url));
   }
 
@@ -90,20 +95,25 @@ export class OwnCluster {
   choose(others, now, hasSilent) {
     const given = others.filter(({ url }) => this.#given.includes(url));
     const waits = hasSilent && now - this.#elsewhereSince < SILENT_ADDRESS_TIMEOUT;
+    // A page cannot resolve names, so it takes an answer at a listed address as the proof for a given one.
+    const familiar = others.filter(({ url }) => this.#familiar.has(url) || this.#listed.includes(url));
     return others.find(({ welcome }) => welcome.formerClusterId && welcome.formerClusterId === this.#own?.clusterId)
       ?? given.find(one => given.filter(each => isSameCluster(one.welcome, each.welcome)).length > this.#given.length / 2)
-      ?? given.find(({ url, welcome }) => !waits && welcome.cluster === this.#own?.cluster && this.#familiar.has(url));
+      ?? given.find(({ welcome }) =>
+        !waits && welcome.cluster === this.#own?.cluster && familiar.some(each => isSameCluster(welcome, each.welcome)));
   }
 
   /**
    * @param {ClusterWelcome} welcome of the cluster that is the own one from now on
-   * @returns {string} an error to report
+   * @returns {string | null} an error to report if all leases are lost. A member without an id may have been of that
+   *   cluster already: then the renewals decide
    */
   follow(welcome) {
     const former = describeCluster(this.#own);
+    const losesLeases = this.#lastMemberHadId || welcome.cluster !== this.#own?.cluster;
     this.#own = welcome;
     this.#familiar.clear();
-    return `this client now uses the cluster ${describeCluster(welcome)} instead of ${former}; its leases are lost`;
+    return losesLeases ? `this client now uses the cluster ${describeCluster(welcome)} instead of ${former}; its leases are lost` : null;
   }
 
   /** @param {Welcomed} member */

@@ -430,7 +430,9 @@ export class Link {
       }
     }
     const end = () => {
-      closeEarly(socket, MOVED);
+      if (socket !== this.#left) { // That one keeps the places of the waits, until another socket carries them.
+        closeEarly(socket, MOVED);
+      }
       for (const [id, call] of [...this.#calls].filter(([, each]) => each.drainsOver === socket)) {
         this.#forget(id);
         failUnanswered(call, unavailable('its member has not responded'));
@@ -590,8 +592,9 @@ export class Link {
       this.#addresses.moveTo(member.url);
       this.#hearEvent('hello', member.hello ?? {}); // Authenticates again, to learn the identity and its expiry.
     }
-    if (!this.#cluster.matches(member.welcome)) {
-      console.error('%s', this.#cluster.follow(member.welcome));
+    const loss = this.#cluster.matches(member.welcome) ? null : this.#cluster.follow(member.welcome);
+    if (loss) {
+      console.error('%s', loss);
       this.#user.followed();
     }
     this.#welcomed(member.welcome);

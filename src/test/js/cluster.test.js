@@ -103,6 +103,40 @@ test('a restart at the only address is followed at once: leases are lost, waits 
     [`this client now uses the cluster shop (id new) instead of shop (id ${own.clusterId}); its leases are lost`]);
 });
 
+test('a given name is familiar if it leads to the same cluster as a listed IP address', async () => {
+  await start('ab', 'e');
+  change({ b: sameName, e: sameName });
+  await time.pass(2_000);
+
+  assert.equal(client.state, 'connected');
+});
+
+test('an upgrade that gives the cluster a new id costs no lease', async () => {
+  await start('a', '');
+  change({ a: { cluster: 'shop' } }); // It has restarted in memory, with 0.5.0.
+  await time.pass(2_000);
+  const lease = await client.locks.acquire('kept', { ttl: 600_000 });
+  change({ a: sameName });
+  await time.pass(2_000);
+
+  assert.equal(client.state, 'connected');
+  assert.ok(lease.held());
+  assert.deepEqual(printed('error'), []);
+});
+
+test('the waits on a silent socket stay while there is no other, also after a change of a counter has failed', async () => {
+  await start('a', '');
+  members.on['lock.acquire'] = members.on['counter.add'] = members.on.ping = () => undefined;
+  watched(client.locks.acquire('x', { wait: 600_000 }));
+  const counted = watched(client.call('counter.add', { counter: 'c', delta: 1 }));
+  const old = members.socket;
+  serve({}, 'a');
+  await time.pass(12_000);
+
+  assert.equal(counted.failure.code, 'internal');
+  assert.equal(old.readyState, 1);
+});
+
 test('a participant stops its partitions when the client follows, and joins again', async () => {
   members.on['lock.get'] = () => ({ holders: [{ holder: '', token: place }] });
   members.on['lock.list'] = () => ({ locks: [] });

@@ -24,10 +24,12 @@ def connected(given, listed=""):
     return cluster
 
 
-def follows(cluster, *others, now=0, silent=""):
+def follows(cluster, *others, now=0, has_silent=False, dead_ips=()):
+    ips = {other.address: list(dead_ips) for other in others}
     for other in others:
         cluster.found_other(other, now)
-    return cluster.choose(list(others), now, silent=addresses(silent)) is not None
+        ips[other.address].append(other.ip)
+    return cluster.choose(list(others), now, ips=ips, has_silent=has_silent) is not None
 
 
 @pytest.mark.parametrize(
@@ -52,18 +54,26 @@ def test_round_decides(given, listed, others, expected):
 
 def test_silence_delays_only_a_familiar_address_and_anew_in_each_outage():
     cluster = connected("abc", "bc")
-    assert follows(cluster, at("a", NEW), at("b", NEW), silent="c")
-    assert follows(cluster, at("a", NEW, "own"), silent="c")
-    assert not follows(cluster, at("a", NEW), now=59, silent="c")
-    assert follows(cluster, at("a", NEW), now=60, silent="c")
+    assert follows(cluster, at("a", NEW), at("b", NEW), has_silent=True)
+    assert follows(cluster, at("a", NEW, "own"), has_silent=True)
+    assert not follows(cluster, at("a", NEW), now=59, has_silent=True)
+    assert follows(cluster, at("a", NEW), now=60, has_silent=True)
     cluster.found_own(at("a", OWN))
-    assert not follows(cluster, at("a", NEW), now=61, silent="c")
+    assert not follows(cluster, at("a", NEW), now=61, has_silent=True)
 
 
-def test_name_leads_elsewhere_only_with_most_of_its_ip_addresses_that_do_not_refuse():
-    assert not follows(connected("a"), at("a", BANK, ip="x"), silent="a")
-    assert follows(connected("a"), at("a", BANK, ip="x"), at("a", BANK, ip="y"), silent="a")
-    assert follows(connected("a"), at("a", BANK, ip="x"))
+def test_name_leads_elsewhere_only_with_most_of_its_ip_addresses_of_one_version():
+    assert not follows(connected("a"), at("a", BANK, ip="x"), dead_ips=["y"])
+    assert follows(connected("a"), at("a", BANK, ip="x"), at("a", BANK, ip="y"), dead_ips=["z"])
+    assert follows(connected("a"), at("a", BANK, ip="x"), dead_ips=["::1"])
+
+
+def test_new_id_after_a_member_without_one_loses_no_lease():
+    cluster = connected("a")
+    cluster.found_own(at("a", Identity("shop", None)))
+    assert cluster.follow(NEW) is None
+    cluster.found_own(at("a", NEW))
+    assert cluster.follow(OWN).endswith("its leases are lost")
 
 
 def test_address_beside_the_own_cluster_is_not_familiar_until_it_is_listed_again():

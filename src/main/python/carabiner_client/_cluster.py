@@ -45,6 +45,7 @@ class OwnCluster:
     def __init__(self, given: list[Address]) -> None:
         self._given = given
         self._own: Identity | None = None
+        self._last_member_had_id = False
         self._familiar: set[Address] = set()  # Given addresses at which the own cluster has answered, or that it lists.
         self._listed: dict[Address, None] = {}  # All that it has listed, because a given name may resolve to them.
         self._elsewhere: dict[Answer, None] = {}  # The members of other clusters that were met in this outage.
@@ -58,6 +59,7 @@ class OwnCluster:
         """Ends the outage."""
         if self._own is None or answer.cluster.id:
             self._own = answer.cluster
+        self._last_member_had_id = bool(answer.cluster.id)
         for other in self._elsewhere:  # Those clusters run beside the own one.
             self._familiar.discard(other.address)
             self._listed.pop(other.resolved, None)
@@ -81,30 +83,31 @@ class OwnCluster:
     def warning(self, answer: Answer) -> str:
         return f"{answer.address} leads to another cluster, {answer.cluster}; this client keeps to {self._own}"
 
-    def choose(self, others: list[Answer], now: float, *, silent: list[Address]) -> Answer | None:
-        """Returns the member to follow, after a round over all addresses that has found the own cluster nowhere.
-
-        `silent` has an address once for each of its IP addresses that has neither answered nor failed.
-        """
+    def choose(self, others: list[Answer], now: float, *, ips: dict[Address, list[str]], has_silent: bool) -> Answer | None:
+        """Returns the member to follow, after a round over all `ips` that has found the own cluster nowhere."""
         if self._own is None:
             return None
         given = [other for other in others if other.address in self._given]
         chosen = [other for other in others if other.former_id and other.former_id == self._own.id]
-        chosen += [other for other in given if self._has_majority(other.cluster, given, silent)]
-        if not silent or now - self._elsewhere_since >= _SILENT_ADDRESS_TIMEOUT:
+        chosen += [other for other in given if self._has_majority(other.cluster, given, ips)]
+        if not has_silent or now - self._elsewhere_since >= _SILENT_ADDRESS_TIMEOUT:
             chosen += [other for other in given if other.cluster.name == self._own.name and self._is_familiar(other)]
         return next(iter(chosen), None)
 
-    def follow(self, cluster: Identity) -> str:
-        """Returns an error to log."""
+    def follow(self, cluster: Identity) -> str | None:
+        """Returns an error to log, if all leases are lost."""
         former, self._own = self._own, cluster
         self._familiar, self._listed = set(), {}
+        if former and former.name == cluster.name and not self._last_member_had_id:
+            return None  # That member may have been of this cluster already, so the renewals decide.
         return f"this client now uses the cluster {cluster} instead of {former}; its leases are lost"
 
-    def _has_majority(self, cluster: Identity, given: list[Answer], silent: list[Address]) -> bool:
-        def leads_there(address: Address) -> bool:  # One stale record of a name is not enough.
-            matches = [other.cluster.matches(cluster) for other in given if other.address == address]
-            return sum(matches) > (len(matches) + silent.count(address)) / 2
+    def _has_majority(self, cluster: Identity, given: list[Answer], ips: dict[Address, list[str]]) -> bool:
+        def leads_there(address: Address) -> bool:
+            """One stale record of a name is not enough. Members may listen on only one version of IP."""
+            there = {other.ip for other in given if other.address == address and other.cluster.matches(cluster)}
+            versions = [{ip for ip in ips.get(address, []) if (":" in ip) == is_six} for is_six in (False, True)]
+            return any(len(records & there) > len(records) / 2 for records in versions)
 
         addresses = set(self._given)
         return sum(map(leads_there, addresses)) > len(addresses) / 2

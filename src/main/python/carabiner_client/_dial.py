@@ -41,7 +41,8 @@ class Round:
         self._failures: list[CarabinerError] = []
         self._accepted = False  # Whether a member has taken the credential, even if it is still joining.
         self._others: dict[Answer, Socket] = {}  # Members of other clusters. They wait for the end of the round.
-        self._silent: list[Address] = []
+        self._ips: dict[Address, list[str]] = {}
+        self._has_silent = False
         self._is_over = False
 
     async def run(self, addresses: list[Address], left: Address | None) -> Socket:
@@ -56,7 +57,8 @@ class Round:
         try:
             if socket := await _first_of(attempts):
                 return socket
-            if chosen := self._cluster.choose(list(self._others), now(), silent=self._silent):
+            others = [answer for answer, other in self._others.items() if not other.closed.done()]
+            if chosen := self._cluster.choose(others, now(), ips=self._ips, has_silent=self._has_silent):
                 return self._others.pop(chosen)
         finally:
             self._is_over = True
@@ -72,11 +74,10 @@ class Round:
             lookup = off_loop(lambda: getaddrinfo(address.host, address.port, type=SOCK_STREAM))
             found = await asyncio.wait_for(lookup, _LOOKUP_TIMEOUT)
         except (OSError, asyncio.TimeoutError) as error:
-            if isinstance(error, asyncio.TimeoutError):
-                self._silent.append(address)
+            self._has_silent |= isinstance(error, asyncio.TimeoutError)
             self._failures.append(failure("unavailable", f"{address}: cannot resolve its name: {error!r}"))
             return None
-        ips = list({str(entry[4][0]) for entry in found})
+        ips = self._ips[address] = list({str(entry[4][0]) for entry in found})
         chance.shuffle(ips)
         dial = functools.partial(self._dial, address, has_siblings=len(ips) > 1)
         return await _first_of([(_OVERLAP_DELAY, functools.partial(dial, ip)) for ip in ips])
@@ -96,7 +97,7 @@ class Round:
             socket.close()
             raise
         except asyncio.TimeoutError:
-            self._silent.append(address)
+            self._has_silent = True
             error = failure("unavailable", f"{address}: no welcome within {_DIAL_TIMEOUT} s")
         except CarabinerError as refused:
             error = refused

@@ -89,8 +89,9 @@ class Link:
 
     async def _use(self, socket: Socket) -> None:
         log.debug("connected to %s", socket.address)
-        if not self._cluster.matches(socket.answer.cluster):
-            log.error("%s", self._cluster.follow(socket.answer.cluster))
+        cluster = socket.answer.cluster
+        if not self._cluster.matches(cluster) and (loss := self._cluster.follow(cluster)):
+            log.error("%s", loss)
             self._on_follow()
         self._cluster.found_own(socket.answer)
         self.socket = socket

@@ -99,12 +99,7 @@ final class AddressRotation {
      * round, so that slow members get no further load.
      */
     Optional<Duration> overlapDelay() {
-        return hasUntried() ? Optional.of(overlapDelay) : Optional.empty();
-    }
-
-    /** Whether the first round has a further address. */
-    boolean hasUntried() {
-        return moves + 1 < triesPerRound();
+        return moves + 1 < triesPerRound() ? Optional.of(overlapDelay) : Optional.empty();
     }
 
     /** Records that the client has moved to this address, out of the usual order. */

@@ -8,10 +8,11 @@ import dev.carabiner.internal.vertx.HostNames;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * Searches for the client's own cluster after it has met another one. It opens a spare socket to each IP
@@ -26,6 +27,7 @@ final class ClusterSearch implements MemberSocket.Listener {
     private final Promise<Round> round = Promise.promise();
     private final List<Answer> answers = new ArrayList<>();
     private final Set<Address> resolving;
+    private final Map<Address, List<String>> resolved = new HashMap<>();
     private final Set<MemberSocket> spares = new HashSet<>();
 
     /** @param options with the credential of the latest handshake */
@@ -54,6 +56,7 @@ final class ClusterSearch implements MemberSocket.Listener {
                         ips.stream()
                                 .filter(ip -> !(address.equals(first.address()) && ip.equals(first.ip())))
                                 .forEach(ip -> dial(address, ip));
+                        resolved.put(address, ips);
                         resolving.remove(address);
                         endUnlessWaiting();
                     });
@@ -109,16 +112,18 @@ final class ClusterSearch implements MemberSocket.Listener {
         endUnlessWaiting();
     }
 
+    private boolean isWaiting() {
+        return !resolving.isEmpty() || !spares.isEmpty();
+    }
+
     private void endUnlessWaiting() {
-        if (resolving.isEmpty() && spares.isEmpty()) {
+        if (!isWaiting()) {
             end();
         }
     }
 
     private void end() {
-        Stream<Address> silent =
-                Stream.concat(resolving.stream(), spares.stream().map(MemberSocket::address));
-        round.tryComplete(new Round(answers, silent.toList()));
+        round.tryComplete(new Round(answers, resolved, isWaiting()));
     }
 
     /** Fails the search, so that nobody decides by a part of a round. */

@@ -61,6 +61,9 @@ final class Connection implements Dialer.Successor {
 
     private Phase phase = new Closed();
 
+    /** How many members the client has left for a late welcome since it was last up. */
+    private int lateWelcomes;
+
     /** Each {@code nowNanos} that the methods take must be a time of the ticker of {@code loop}. */
     Connection(
             LinkLoop loop,
@@ -148,6 +151,7 @@ final class Connection implements Dialer.Successor {
 
     private void use(Open open) {
         phase = up(open.socket(), open.announced());
+        lateWelcomes = 0;
         authentication.onUp();
         LOG.log(Level.DEBUG, "connected to {0}", open.socket().address());
         listener.up();
@@ -231,7 +235,7 @@ final class Connection implements Dialer.Successor {
     }
 
     private void keepTo(Answer member) {
-        if (own.isAnother(member.cluster())) {
+        if (own.losesLeasesIn(member.cluster())) {
             LOG.log(
                     Level.ERROR,
                     "this client now uses the cluster {0} instead of {1}; its leases are lost",
@@ -296,15 +300,17 @@ final class Connection implements Dialer.Successor {
         } else if (phase instanceof Up up) {
             up.renewal().tick(nowNanos);
         } else if (phase instanceof Greeting greeting && isWelcomeLate(greeting, nowNanos)) {
-            leave(greeting.announced().isJoining() ? "it has not joined its cluster" : dialer.silence());
+            lateWelcomes++;
+            leave(greeting.announced().isJoining() ? "it has not joined its cluster" : "it has sent no welcome");
         }
     }
 
+    /** Passes each other member once if its welcome is late. After that, they may all be merely slow. */
     private boolean isWelcomeLate(Greeting greeting, long nowNanos) {
-        boolean hasBetterChances =
-                rotation.hasUntried() && nowNanos - greeting.openedNanos() > WELCOME_TIMEOUT.toNanos();
-        return !greeting.announced().hasWelcome()
-                && (hasBetterChances || dialer.isTooSlow(greeting.socket(), nowNanos));
+        Duration limit = lateWelcomes + 1 < rotation.triesPerRound()
+                ? WELCOME_TIMEOUT
+                : options.silence().multipliedBy(2);
+        return !greeting.announced().hasWelcome() && nowNanos - greeting.openedNanos() > limit.toNanos();
     }
 
     /** Probes a member whose responses are late, and leaves it if they are overdue; called periodically. */

@@ -251,8 +251,8 @@ final class Dialer implements MemberSocket.Listener {
         return "silent for " + options.silence().toMillis() + " ms";
     }
 
-    /** Whether this socket should be up by now. */
-    boolean isTooSlow(MemberSocket socket, long nowNanos) {
+    /** Whether this socket should be open by now. */
+    private boolean isTooSlow(MemberSocket socket, long nowNanos) {
         // The first handshake of a JVM on a busy host takes seconds, and starting over gains little.
         Duration limit = options.silence().multipliedBy(rotation.hasOthers() ? 1 : 2);
         return socket.age(nowNanos).compareTo(limit) > 0;

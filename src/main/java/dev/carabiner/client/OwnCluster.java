@@ -2,13 +2,13 @@ package dev.carabiner.client;
 
 import dev.carabiner.internal.protocol.ClusterIdentity;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The cluster that a client keeps to, and the rule for following another one (R6 of the protocol). A wrong
@@ -32,23 +32,30 @@ final class OwnCluster {
     /**
      * What all addresses have said at about the same time.
      *
-     * @param silent has an address once for each of its IP addresses that has neither answered nor failed
+     * @param ips the IP addresses that each address has had
+     * @param anySilent whether one of them has neither answered nor failed
      */
-    record Round(List<Answer> answers, List<Address> silent) {
+    record Round(List<Answer> answers, Map<Address, List<String>> ips, boolean anySilent) {
         Round {
             answers = List.copyOf(answers);
-            silent = List.copyOf(silent);
+            ips = Map.copyOf(ips);
         }
 
-        /** Whether most of its IP addresses that have not failed lead there. One stale record of a name does not. */
+        /**
+         * Whether most of its IP addresses lead there, so that one stale record of a name is not enough. Members
+         * may listen on only one version of IP, so each version is counted by itself.
+         */
         boolean leads(Address address, ClusterIdentity cluster) {
-            List<Answer> here = answers.stream()
-                    .filter(answer -> answer.address().equals(address))
-                    .toList();
-            long there = here.stream()
-                    .filter(answer -> answer.cluster().matches(cluster))
-                    .count();
-            return 2 * there > here.size() + Collections.frequency(silent, address);
+            Set<String> there = answers.stream()
+                    .filter(answer ->
+                            answer.address().equals(address) && answer.cluster().matches(cluster))
+                    .map(Answer::ip)
+                    .collect(Collectors.toSet());
+            Map<Boolean, List<String>> byVersion = ips.getOrDefault(address, List.of()).stream()
+                    .collect(Collectors.partitioningBy(ip -> ip.contains(":")));
+            return byVersion.values().stream()
+                    .anyMatch(records ->
+                            2 * records.stream().filter(there::contains).count() > records.size());
         }
     }
 
@@ -63,6 +70,7 @@ final class OwnCluster {
     private final Map<Address, Answer> strangers = new LinkedHashMap<>();
 
     private long firstStrangerNanos;
+    private boolean lastMemberHadId;
 
     OwnCluster(List<Address> given) {
         this.given = Set.copyOf(given);
@@ -120,7 +128,15 @@ final class OwnCluster {
                 .anyMatch(familiar::contains);
         return isAtFamiliarAddress
                 && other.name().equals(identity.orElseThrow().name())
-                && (round.silent().isEmpty() || nowNanos - firstStrangerNanos >= SILENCE_TIMEOUT.toNanos());
+                && (!round.anySilent() || nowNanos - firstStrangerNanos >= SILENCE_TIMEOUT.toNanos());
+    }
+
+    /**
+     * Whether this cluster is sure to have none of the client's leases. A member without an id may have been
+     * of this cluster already, before an upgrade gave it one. Then the renewals decide.
+     */
+    boolean losesLeasesIn(ClusterIdentity cluster) {
+        return isAnother(lastMemberHadId ? cluster : cluster.withoutId());
     }
 
     /** Records that the client uses this member, which ends the outage. */
@@ -134,6 +150,7 @@ final class OwnCluster {
         strangers.clear();
         // A member of 0.5.0 has no id, but its cluster keeps the one that it had.
         identity = identity.filter(own -> own.id().isPresent()).or(() -> Optional.of(member.cluster()));
+        lastMemberHadId = member.cluster().id().isPresent();
         addFamiliar(member.aliases());
     }
 

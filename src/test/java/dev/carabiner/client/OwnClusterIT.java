@@ -199,6 +199,25 @@ final class OwnClusterIT {
     }
 
     @Test
+    void members_whoseWelcomesAreAllSlow_areReached_althoughCallsKeepRestartingTheRound() {
+        FakeMember first = member(OWN);
+        FakeMember second = member(OWN);
+        connect(ClientOptions.of(urls(first, second)));
+        for (FakeMember starved : List.of(first, second)) {
+            starved.answer((socket, request) -> FakeMember.succeed(socket, request, LOCK));
+            starved.greet(socket -> vertx.setTimer(
+                    3_500, due -> FakeMember.say(socket, JsonObject.of("event", "welcome", "data", OWN))));
+        }
+        vertx.setPeriodic(20, due -> link.call("lock.renew", LOCK).onFailure(late -> {}));
+
+        first.close(1001);
+
+        awaitUntil("the first socket is closed", () -> !first.closes().isEmpty());
+        assertThat(await(link.call("lock.get", LOCK).recover(late -> link.call("lock.get", LOCK))))
+                .isEqualTo(LOCK);
+    }
+
+    @Test
     void joiningMember_getsNoCall_andIsSoonLeftForTheNext() {
         FakeMember first = member(OWN);
         FakeMember joining = new FakeMember(vertx);

@@ -6,7 +6,9 @@ import dev.carabiner.client.OwnCluster.Answer;
 import dev.carabiner.client.OwnCluster.Round;
 import dev.carabiner.internal.protocol.ClusterIdentity;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -29,9 +31,15 @@ final class OwnClusterTest {
         return new Answer(address(host), "10.0.0." + (host.charAt(0) - 'a' + 1), cluster);
     }
 
+    private static Round round(boolean anySilent, Answer... answers) {
+        Map<Address, List<String>> ips = Stream.of(answers)
+                .collect(Collectors.groupingBy(Answer::address, Collectors.mapping(Answer::ip, Collectors.toList())));
+        return new Round(List.of(answers), ips, anySilent);
+    }
+
     /** Whether the client follows the cluster of the first answer, if the other addresses refuse. */
     private boolean follows(Answer... answers) {
-        return own.follows(answers[0].cluster(), false, new Round(List.of(answers), List.of()), 0);
+        return own.follows(answers[0].cluster(), false, round(false, answers), 0);
     }
 
     @BeforeEach
@@ -57,25 +65,32 @@ final class OwnClusterTest {
     }
 
     @Test
-    void follows_aName_onlyIfMostOfItsIpAddressesLeadThere_notCountingThoseThatRefuse() {
-        OwnCluster behindAName = new OwnCluster(List.of(address("a")));
-        behindAName.keepTo(at("a", OWN));
-        List<Answer> one = List.of(at("a", OTHER_NAME));
-        List<Answer> two = List.of(at("a", OTHER_NAME), new Answer(address("a"), "10.0.1.1", OTHER_NAME));
-        List<Address> silent = List.of(address("a"));
+    void name_leadsElsewhere_onlyWithMostOfItsIpAddressesOfOneVersion() {
+        Answer one = at("a", OTHER_NAME);
+        Answer two = new Answer(address("a"), "10.0.1.1", OTHER_NAME);
 
-        assertThat(behindAName.follows(OTHER_NAME, false, new Round(one, silent), 0))
-                .isFalse();
-        assertThat(behindAName.follows(OTHER_NAME, false, new Round(two, silent), 0))
-                .isTrue();
-        assertThat(behindAName.follows(OTHER_NAME, false, new Round(one, List.of()), 0))
-                .isTrue();
+        assertThat(leads(List.of(one), one.ip(), two.ip())).isFalse();
+        assertThat(leads(List.of(one, two), one.ip(), two.ip(), "10.0.2.1")).isTrue();
+        assertThat(leads(List.of(one), one.ip(), "::1")).isTrue();
+    }
+
+    private static boolean leads(List<Answer> answers, String... ips) {
+        return new Round(answers, Map.of(address("a"), List.of(ips)), false).leads(address("a"), OTHER_NAME);
+    }
+
+    @Test
+    void newId_afterAMemberWithoutOne_losesNoLease() {
+        assertThat(own.losesLeasesIn(SAME_NAME)).isTrue();
+
+        own.keepTo(at("a", OWN.withoutId()));
+
+        assertThat(own.losesLeasesIn(SAME_NAME)).isFalse();
+        assertThat(own.losesLeasesIn(OTHER_NAME)).isTrue();
     }
 
     @Test
     void follows_whileTheOwnClusterAnswersAnywhere_never() {
-        Round round =
-                new Round(List.of(at("a", SAME_NAME), at("b", SAME_NAME), at("c", SAME_NAME), at("e", OWN)), List.of());
+        Round round = round(false, at("a", SAME_NAME), at("b", SAME_NAME), at("c", SAME_NAME), at("e", OWN));
 
         assertThat(own.follows(SAME_NAME, true, round, 0)).isFalse();
     }
@@ -91,7 +106,7 @@ final class OwnClusterTest {
 
     @Test
     void follows_aFamiliarAddressBesideASilentOne_onlyAfterAMinute() {
-        Round round = new Round(List.of(at("a", SAME_NAME)), List.of(address("d")));
+        Round round = round(true, at("a", SAME_NAME));
         assertThat(own.addStranger(at("a", SAME_NAME), 7)).isTrue();
         assertThat(own.addStranger(at("a", SAME_NAME), 8)).isFalse();
 
@@ -101,7 +116,7 @@ final class OwnClusterTest {
 
     @Test
     void follows_aMemberThatServedTheOwnCluster_atAnyAddressAtOnce() {
-        assertThat(own.follows(SAME_NAME, true, new Round(List.of(at("e", SAME_NAME)), List.of(address("d"))), 0))
+        assertThat(own.follows(SAME_NAME, true, round(true, at("e", SAME_NAME)), 0))
                 .isTrue();
     }
 
