@@ -106,8 +106,8 @@ public final class CarabinerClient {
      * the same scopes. If the old one ends first, the member closes the socket, and the client reconnects
      * with the current one: its leases last if the subject is the same, but waits may lose their places.
      *
-     * @param credential returns the current credential; called at each handshake and about once a second,
-     *     on a context of this client. It must not block, so fetch the next credential elsewhere and in time.
+     * @param credential returns the current credential; called at each handshake and once or a few times a
+     *     second, on a context of this client. It must not block, so fetch the next one elsewhere and in time.
      */
     public static Future<CarabinerClient> connect(Vertx vertx, ClientOptions options, Supplier<String> credential) {
         return connect(vertx, options, new Credentials(options, Optional.of(credential)));

@@ -70,7 +70,10 @@ public record IdentifiedOperations(Operations operations, ClusterId id, BooleanS
             return confirmed(op, session.call(request, op, args));
         }
 
-        /** Without a quorum, names the last id: an operator needs a socket for {@code cluster.beginAnew}. */
+        /**
+         * Names the last id if it cannot be confirmed, because an operator needs a socket for
+         * {@code cluster.beginAnew}. Such a socket still gets no grant from other registers.
+         */
         @Override
         public Future<JsonObject> welcome() {
             return session.welcome()
