@@ -1,5 +1,8 @@
 package dev.carabiner.live;
 
+import dev.carabiner.ReleasedJar;
+import dev.carabiner.TestJvm;
+import dev.carabiner.live.PodEvent.Kind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -84,17 +87,32 @@ final class Deployment implements AutoCloseable {
 
     /** Brings DNS up to date, and starts a pod in each of these namespaces. */
     void start(List<Integer> namespaces) throws IOException {
+        start(namespaces, TestJvm.program());
+    }
+
+    void start(List<Integer> namespaces, ReleasedJar release) throws IOException {
+        start(namespaces, release.path() + ":" + TestJvm.program());
+    }
+
+    private void start(List<Integer> namespaces, String classPath) throws IOException {
         template.publish(Stream.concat(
                 pods().stream().map(Pod::host), namespaces.stream().map(network::host)));
         for (int number : namespaces) {
-            started.add(template.start(network, number));
+            started.add(template.start(network, number, classPath));
         }
     }
 
-    /** Waits until every caller of every pod has done new work. */
+    /** Waits until every pod has done new work with locks and the counter. */
     void awaitWork() {
         long nowNanos = System.nanoTime();
         awaitEach("work", pod -> pod.hasWorkedSince(nowNanos));
+    }
+
+    /** Waits until every pod has stored its entries in the shared map, and has then counted all entries. */
+    void awaitMap() {
+        awaitEach("entries", pod -> pod.history().all(Kind.STORED).findAny().isPresent());
+        long nowNanos = System.nanoTime();
+        awaitEach("call of the map", pod -> pod.callsSince(Kind.FOUND, nowNanos) > 0);
     }
 
     /** @throws AssertionError if that takes too long, or if a pod ends by itself */

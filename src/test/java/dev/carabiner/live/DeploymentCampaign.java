@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Runs a Vert.x application as a Deployment of Kubernetes does: as pods without volumes, found by
- * DNS, with a new address at each start. Not part of the build: run it as root with
+ * DNS, with a new address at each start. With Carabiner, it scales from 3 to 10 three times, and a
+ * rolling update must keep the shared map. Not part of the build: run it as root with
  * {@code -Dit.test=DeploymentCampaign}. It writes {@code report.md} in {@code target/deployment/events}
  * and {@code target/deployment/starts} row by row, and leaves the logs of the pods beside it.
  *
@@ -53,7 +54,7 @@ final class DeploymentCampaign {
         Path report = beginReport("events");
         for (PodMode mode : selected("modes", PodMode.values())) {
             for (DeploymentEvent event : selected("rows", DeploymentEvent.values())) {
-                if (event.isInTableOf(mode)) {
+                for (int time = 0; event.isInTableOf(mode) && time < event.timesIn(mode); time++) {
                     play(mode, event, report);
                 }
             }
@@ -112,6 +113,11 @@ final class DeploymentCampaign {
             softly.assertThat(trial.isClean())
                     .as("one holder, and a counter that only rises: %s", row)
                     .isTrue();
+        }
+        if (event.mustKeepEntriesIn(mode)) {
+            softly.assertThat(trial.lostEntries())
+                    .as("lost entries of the shared map: %s", row)
+                    .isZero();
         }
         if (trial.leavesTraces()) {
             endDeployment();

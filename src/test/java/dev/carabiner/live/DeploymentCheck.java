@@ -51,6 +51,21 @@ record DeploymentCheck(List<PodHistory> pods) {
         return counts().filter(event -> event.count() == 1).count() > 1;
     }
 
+    /** Returns how many entries the latest count of the shared map lacked, of those stored before its call. */
+    long lostEntries() {
+        return all(Kind.FOUND)
+                .max(Comparator.comparingLong(PodEvent::dueNanos))
+                .map(found -> Math.max(0, storedBefore(found.dueNanos()) - found.count()))
+                .orElse(0L);
+    }
+
+    private long storedBefore(long nanos) {
+        return all(Kind.STORED)
+                .filter(stored -> stored.nanos() < nanos)
+                .mapToLong(PodEvent::count)
+                .sum();
+    }
+
     /** Whether two pods ever had views of Hazelcast at once in which neither listed the other. */
     boolean hazelcastWasSplit() {
         return spans(Kind.VIEW, Kind.VIEW).stream().anyMatch(this::isApart);
@@ -75,6 +90,10 @@ record DeploymentCheck(List<PodHistory> pods) {
     }
 
     private Stream<PodEvent> counts() {
-        return pods.stream().flatMap(pod -> pod.all(Kind.COUNTED));
+        return all(Kind.COUNTED);
+    }
+
+    private Stream<PodEvent> all(Kind kind) {
+        return pods.stream().flatMap(pod -> pod.all(kind));
     }
 }

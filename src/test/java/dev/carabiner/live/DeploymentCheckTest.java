@@ -52,6 +52,15 @@ class DeploymentCheckTest {
     }
 
     @Test
+    void lostEntries_ofTheLatestCount_areThoseStoredBeforeItsCall() {
+        List<PodEvent> writer = List.of(new PodEvent(Kind.STORED, 1, 1, "100"), new PodEvent(Kind.FOUND, 2, 3, "100"));
+        List<PodEvent> reader = List.of(new PodEvent(Kind.STORED, 5, 5, "100"), new PodEvent(Kind.FOUND, 6, 7, "193"));
+
+        assertThat(check(writer, reader.subList(0, 1)).lostEntries()).isZero();
+        assertThat(check(writer, reader).lostEntries()).isEqualTo(7);
+    }
+
+    @Test
     void hazelcast_viewsWithoutEachOther_areASplit() {
         DeploymentCheck joined = check(List.of(view(1, "a"), view(3, "a,b")), List.of(view(2, "a,b")));
         DeploymentCheck merged = check(List.of(view(1, "a"), view(3, "a,b")), List.of(view(2, "b"), view(3, "a,b")));

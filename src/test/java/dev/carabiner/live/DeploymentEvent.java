@@ -56,6 +56,16 @@ enum DeploymentEvent {
         };
     }
 
+    /** Whether the shared map must lose no entry. */
+    boolean mustKeepEntriesIn(PodMode mode) {
+        return this == ROLL && mode != PodMode.STOCK;
+    }
+
+    /** How often the event is played in a row. */
+    int timesIn(PodMode mode) {
+        return this == TO_TEN && mode != PodMode.STOCK ? 3 : 1;
+    }
+
     int podsBefore() {
         return switch (this) {
             case START -> 0;
@@ -93,7 +103,10 @@ enum DeploymentEvent {
             case CUT_30 -> cut(deployment, cutOff(pods).orElseThrow(), Duration.ofSeconds(30));
             case LOSE_HOST -> lose(deployment, pods.subList(0, 2));
             case TO_NONE -> scale(deployment, 0, 3);
-            case TO_TEN -> scale(deployment, 10);
+            case TO_TEN -> {
+                scale(deployment, 10);
+                deployment.awaitMap();
+            }
             case TO_EIGHT -> scale(deployment, 8);
         }
     }
@@ -105,10 +118,12 @@ enum DeploymentEvent {
     }
 
     private static void roll(Deployment deployment) throws IOException {
+        deployment.awaitMap();
         for (Pod old : deployment.pods()) {
             deployment.scaleTo(4);
             Pod.terminate(List.of(old));
         }
+        deployment.awaitMap();
     }
 
     private static void restart(Deployment deployment, List<Pod> victims) throws IOException {

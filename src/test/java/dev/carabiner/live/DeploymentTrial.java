@@ -12,12 +12,13 @@ import java.util.Optional;
 /** Plays one event on a deployment whose history is clean so far, and describes it as a row of a table. */
 final class DeploymentTrial {
     static final String TABLE_HEAD = """
-            D counts grants beside another holder, and R repeated counts, also those after a reset. Waits are the \
+            D counts grants beside another holder, and R repeated counts, also those after a reset. L counts the \
+            entries that the shared map has lost, also in earlier rows with the same logs. Waits are the \
             longest of any pod that was not cut off. The lines `VIEW` in a pod's output list its members of Hazelcast.
 
-            | mode | event | D | R | wait for a free lock, s | for the common lock, s | counter \
+            | mode | event | D | R | L | wait for a free lock, s | for the common lock, s | counter \
             | works without an operator | Hazelcast | began | took, s | logs |
-            |---|---|--:|--:|--:|--:|---|---|---|---|--:|---|
+            |---|---|--:|--:|--:|--:|--:|---|---|---|---|--:|---|
             """;
 
     private final Deployment deployment;
@@ -62,6 +63,10 @@ final class DeploymentTrial {
         return check.isClean();
     }
 
+    long lostEntries() {
+        return check.lostEntries();
+    }
+
     /** Whether something has happened that would show in the next row too. */
     boolean leavesTraces() {
         return !hasWorked() || !commonView || !isClean() || check.hazelcastWasSplit();
@@ -71,11 +76,12 @@ final class DeploymentTrial {
         Duration took = Duration.ofNanos(System.nanoTime() - beganNanos);
         return String.format(
                 Locale.ROOT,
-                "| %s | %s | %d | %d | %.1f | %.1f | %s | %s | %s | %tT | %d | %s |%n",
+                "| %s | %s | %d | %d | %d | %.1f | %.1f | %s | %s | %s | %tT | %d | %s |%n",
                 mode.name().toLowerCase(Locale.ROOT),
                 event.description(),
                 check.doubleGrants(),
                 check.repeatedCounts(),
+                check.lostEntries(),
                 longestWaitNanos(Kind.GRANTED_FREE) / 1e9,
                 longestWaitNanos(Kind.GRANTED) / 1e9,
                 counter(),

@@ -48,14 +48,15 @@ final class Pod {
         return child.process().isAlive();
     }
 
-    /** Whether each of its callers has begun and finished several calls since then. */
+    /** Whether each of its callers of locks and the counter has begun and finished several calls since then. */
     boolean hasWorkedSince(long nanos) {
-        PodHistory history = history();
         return Stream.of(Kind.GRANTED, Kind.GRANTED_FREE, Kind.COUNTED)
-                .allMatch(kind -> history.all(kind)
-                                .filter(call -> call.dueNanos() > nanos)
-                                .count()
-                        >= CALLS_AS_PROOF);
+                .allMatch(kind -> callsSince(kind, nanos) >= CALLS_AS_PROOF);
+    }
+
+    /** Counts the calls that it has begun and finished since then. */
+    long callsSince(Kind kind, long nanos) {
+        return history().all(kind).filter(call -> call.dueNanos() > nanos).count();
     }
 
     /** The addresses that its Hazelcast lists; none before that has started. */
@@ -85,8 +86,14 @@ final class Pod {
 
     /** Sends all SIGTERM at once, and kills those that do not end in time. */
     static void terminate(List<Pod> pods) {
+        terminate(pods, () -> {});
+    }
+
+    /** @param meanwhile runs right after the signals */
+    static void terminate(List<Pod> pods, Runnable meanwhile) {
         pods.forEach(pod -> pod.child.terminate());
         long deadlineNanos = System.nanoTime() + TERMINATION_TIMEOUT.toNanos();
+        meanwhile.run();
         while (pods.stream().anyMatch(Pod::isAlive) && System.nanoTime() - deadlineNanos < 0) {
             Recovery.sleep(50);
         }

@@ -6,26 +6,36 @@ import dev.carabiner.live.PodEvent.Kind;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
+import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.core.shareddata.Counter;
 import io.vertx.core.shareddata.Lock;
 import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * An ordinary clustered Vert.x application, with one caller each of a common lock, of a counter and
- * of free locks. It prints what they see as {@link PodEvent}s. Its argument is a {@link PodMode}.
+ * An ordinary clustered Vert.x application, with one caller each of a common lock, of a counter,
+ * of free locks and of a shared map. It prints what they see as {@link PodEvent}s. Its argument is a
+ * {@link PodMode}.
  */
 final class PodApplication extends VerticleBase {
+    /** So many calls of the shared map write to each entry of a pod. */
+    static final int CALLS_FOR_ALL_ENTRIES = 10;
+
     private static final System.Logger LOG = System.getLogger(PodApplication.class.getName());
     private static final long HOLD_MILLIS = 50;
     private static final long PAUSE_MILLIS = 100;
+    private static final long MAP_PAUSE_MILLIS = 400;
+    private static final int ENTRIES = 100;
+    private static final int REWRITES_PER_CALL = ENTRIES / CALLS_FOR_ALL_ENTRIES;
 
     // Owned by this verticle's event loop.
     private Optional<Lock> held = Optional.empty();
     private int freeLocks;
+    private int writes;
     private boolean stopped;
 
     public static void main(String[] args) throws InterruptedException {
@@ -60,7 +70,7 @@ final class PodApplication extends VerticleBase {
             lock.release();
             return Future.succeededFuture();
         });
-        return Future.succeededFuture();
+        return vertx.sharedData().<String, String>getAsyncMap("entries").onSuccess(this::fill);
     }
 
     @Override
@@ -94,6 +104,32 @@ final class PodApplication extends VerticleBase {
         } catch (IllegalStateException notRunning) {
             return "";
         }
+    }
+
+    /** Puts the entries of this pod once. It then only replaces them, which brings no lost one back. */
+    private void fill(AsyncMap<String, String> map) {
+        write(ENTRIES, key -> map.put(key, ""))
+                .onFailure(failure -> {
+                    LOG.log(System.Logger.Level.INFO, "a call failed: " + failure);
+                    afterPause(() -> fill(map));
+                })
+                .onSuccess(stored -> {
+                    PodEvent.print(Kind.STORED, System.nanoTime(), Integer.toString(ENTRIES));
+                    repeat(() -> rewrite(map), (size, dueNanos) -> {
+                        PodEvent.print(Kind.FOUND, dueNanos, size.toString());
+                        return vertx.timer(MAP_PAUSE_MILLIS);
+                    });
+                });
+    }
+
+    private Future<Integer> rewrite(AsyncMap<String, String> map) {
+        return write(REWRITES_PER_CALL, key -> map.replace(key, "")).compose(written -> map.size());
+    }
+
+    /** Goes through the keys of this pod in turn, one at a time, so that a stalled map occupies one worker. */
+    private Future<?> write(int keys, Function<String, Future<?>> call) {
+        String key = ProcessHandle.current().pid() + "-" + (writes++ % ENTRIES);
+        return keys == 1 ? call.apply(key) : call.apply(key).compose(written -> write(keys - 1, call));
     }
 
     /** A wait counts from when the call is due, so that a blocked event loop cannot hide it. */

@@ -22,6 +22,10 @@ record PodEvent(Kind kind, long dueNanos, long nanos, String value) {
         GRANTED_FREE,
         /** The pod has incremented the counter to the value. */
         COUNTED,
+        /** The pod has put as many entries of its own into the shared map as the value says. */
+        STORED,
+        /** The pod has rewritten some of its entries, and then found as many in the map as the value says. */
+        FOUND,
         /** The pod's Hazelcast now lists the addresses in the value, with commas between them. */
         VIEW
     }
