@@ -60,6 +60,11 @@ public final class ClusterMember {
         return manager.options();
     }
 
+    /** Declares, before the join, that Carabiner makes this Vert.x itself. It then joins without {@link LiteJoin}. */
+    public void ownVertx() {
+        manager.ownVertx();
+    }
+
     /**
      * Makes this provider serve {@code getLock}. Without this call, a provider is found at the
      * first request for a lock.

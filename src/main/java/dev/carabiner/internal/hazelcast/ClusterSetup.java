@@ -92,6 +92,10 @@ final class ClusterSetup {
         return mesh;
     }
 
+    boolean hasPassedConfig() {
+        return passed.isPresent();
+    }
+
     /** Whether the mesh finds the other members, and not Hazelcast as the application configured it. */
     boolean meshDiscovers() {
         return meshDiscovers;

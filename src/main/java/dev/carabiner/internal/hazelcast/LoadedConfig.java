@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /**
  * The configuration that {@code loadConfig()} returns, for the application to change and pass back.
- * Passed back unchanged, it has the same effect as passing none.
+ * Passed back unchanged, it has the same effect as passing none, but for {@link LiteJoin}.
  *
  * <p>Where the mesh would find the other members, it has every discovery of Hazelcast turned off,
  * and a mark. The mesh finds them if the application turns none on. Its network is in the plain

@@ -51,7 +51,7 @@ final class MapSettings implements InitialMembershipListener {
     private void compare(Member other) {
         String published = other.getAttribute(ATTRIBUTE);
         // Members of 0.4.0, and a Hazelcast that an application has started, publish nothing.
-        if (published == null || other.localMember() || other.isLiteMember()) {
+        if (published == null || other.localMember() || !LiteJoin.takesPartitions(other)) {
             return;
         }
         List<String> lacking = own.stream()

@@ -26,6 +26,8 @@
  *       within seconds ({@link RegistrationRepair}).
  *   <li>In an application, Hazelcast expels members and gives up calls no sooner than with the stock
  *       manager ({@link ExpelLimit}). Lock requests avoid a frozen member ({@link GatewayRoutes}).
+ *   <li>An application takes partitions only once it is connected to the members that hold them,
+ *       unless it has passed a configuration or started Hazelcast itself ({@link LiteJoin}).
  *   <li>Only {@link EventBusEnds} and {@link ThrottlingThread} use private fields of Vert.x.
  * </ul>
  */
