@@ -83,7 +83,9 @@ class OwnCluster:
     def warning(self, answer: Answer) -> str:
         return f"{answer.address} leads to another cluster, {answer.cluster}; this client keeps to {self._own}"
 
-    def choose(self, others: list[Answer], now: float, *, ips: dict[Address, list[str]], has_silent: bool) -> Answer | None:
+    def choose(
+        self, others: list[Answer], now: float, *, ips: dict[Address, list[str]], has_silent: bool
+    ) -> Answer | None:
         """Returns the member to follow, after a round over all `ips` that has found the own cluster nowhere."""
         if self._own is None:
             return None
