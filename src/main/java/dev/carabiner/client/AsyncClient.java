@@ -78,8 +78,8 @@ public final class AsyncClient {
     /**
      * The same, with a credential that changes.
      *
-     * @param credential returns the current credential. It is called at each handshake and about once
-     *     a second, on the thread that renews the leases, so it must not block
+     * @param credential returns the current credential. It is called at each handshake, on the
+     *     thread that renews the leases, so it must not block
      */
     public static CompletionStage<AsyncClient> connect(
             ClientOptions options, Supplier<String> credential, Executor executor) {

@@ -57,8 +57,13 @@ final class Authentication {
         return current;
     }
 
+    /** Returns what has replaced this credential, if the client watches its supplier. */
+    Optional<String> replacementOf(Optional<String> credential) {
+        return credentials.areWatched() ? otherThan(credential) : Optional.empty();
+    }
+
     /** Returns the supplier's credential, if it has a usable one that differs from this one. */
-    Optional<String> otherThan(Optional<String> credential) {
+    private Optional<String> otherThan(Optional<String> credential) {
         try {
             Optional<String> supplied = credentials.current().credential();
             return supplied.equals(credential) ? Optional.empty() : supplied;
@@ -74,7 +79,7 @@ final class Authentication {
 
     /** Whether members refuse a credential that the supplier has replaced since. */
     boolean hasReplacement() {
-        return refusals.areOngoing() && otherThan(current.credential()).isPresent();
+        return refusals.areOngoing() && replacementOf(current.credential()).isPresent();
     }
 
     boolean hasCredential() {

@@ -101,13 +101,12 @@ public final class CarabinerClient {
     }
 
     /**
-     * Connects with a credential that changes, such as a token that expires. The client presents a new
-     * credential on its open socket, so leases and waits go on. That needs the same subject, and at least
-     * the same scopes. If the old one ends first, the member closes the socket, and the client reconnects
-     * with the current one: its leases last if the subject is the same, but waits may lose their places.
+     * Connects with a credential that changes, such as a token that expires. A member closes a
+     * socket whose credential has expired. The client then reconnects at once with the current
+     * credential; its leases last, but waits may lose their places.
      *
-     * @param credential returns the current credential; called at each handshake and once or a few times a
-     *     second, on a context of this client. It must not block, so fetch the next one elsewhere and in time.
+     * @param credential returns the current credential; called at each handshake, on a context of
+     *     this client. It must not block, so fetch the next credential elsewhere and in time.
      */
     public static Future<CarabinerClient> connect(Vertx vertx, ClientOptions options, Supplier<String> credential) {
         return connect(vertx, options, new Credentials(options, Optional.of(credential)));

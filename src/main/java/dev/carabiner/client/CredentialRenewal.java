@@ -46,7 +46,7 @@ final class CredentialRenewal {
     void tick(long nowNanos) {
         if (inFlight.isEmpty() && nowNanos - dueNanos >= 0) {
             dueNanos = nowNanos + CHECK_INTERVAL.toNanos();
-            authentication.otherThan(accepted).ifPresent(next -> send(next, nowNanos));
+            authentication.replacementOf(accepted).ifPresent(next -> send(next, nowNanos));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.carabiner.client;
 
+import dev.carabiner.internal.base.text.WatchedCredential;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -21,6 +22,10 @@ record Credentials(ClientOptions options, Optional<Supplier<String>> source, boo
      */
     ClientOptions current() {
         return source.map(from -> options.withCredential(from.get())).orElse(options);
+    }
+
+    boolean areWatched() {
+        return source.filter(WatchedCredential.class::isInstance).isPresent();
     }
 
     /** Whether handshakes carry a credential. */

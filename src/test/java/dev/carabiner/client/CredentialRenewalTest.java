@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.LogLines;
 import dev.carabiner.Warnings;
+import dev.carabiner.internal.base.text.WatchedCredential;
 import dev.carabiner.internal.ports.ManualTime;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
@@ -41,7 +42,8 @@ final class CredentialRenewalTest {
         member.greet(socket -> FakeMember.say(socket, hello));
         context = vertx.getOrCreateContext();
         ClientOptions options = ClientOptions.of(member.url()).withSilence(Duration.ofMinutes(1));
-        Credentials credentials = new Credentials(options, Optional.of(() -> credential), true);
+        WatchedCredential watched = () -> credential;
+        Credentials credentials = new Credentials(options, Optional.of(watched), true);
         link = new ReconnectingSocket(new LinkLoop(vertx, context, time, time), options, credentials, () -> 0L);
         await(link.open());
         pass(0);

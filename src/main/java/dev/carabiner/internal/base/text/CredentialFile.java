@@ -9,14 +9,13 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
  * Supplies a client with the token in a file that is replaced while the client runs. It reads the
  * whole file each time, because a swap of symbolic links may leave the modification time as it was.
  */
-public final class CredentialFile implements Supplier<String> {
+public final class CredentialFile implements WatchedCredential {
     private static final System.Logger LOG = System.getLogger(CredentialFile.class.getName());
     private static final int BYTES_LIMIT = 64 << 10;
     private static final Pattern TOKEN = Pattern.compile("[\\x21-\\x7e]+");
