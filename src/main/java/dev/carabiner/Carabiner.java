@@ -111,7 +111,7 @@ public final class Carabiner {
         try {
             ClusterMember.requireMember(options);
             manager = new CarabinerClusterManager(options);
-            ClusterMember.of(manager).ownVertx();
+            ClusterMember.ownVertx(manager);
             tls = options.http()
                     .tls()
                     .map(files -> new GatewaySecurity.Tls(files, files.read(), CERTIFICATE_CHECK_INTERVAL));

@@ -12,6 +12,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.spi.cluster.ClusterManager;
 import java.util.function.Consumer;
 
 /**
@@ -56,13 +57,17 @@ public final class ClusterMember {
         });
     }
 
-    public CarabinerOptions options() {
-        return manager.options();
+    /**
+     * Declares, before the join, that Carabiner makes this Vert.x itself. It then joins without {@link LiteJoin}.
+     *
+     * @param manager has this type so that the caller's class loads without Hazelcast, and can say that it is missing
+     */
+    public static void ownVertx(ClusterManager manager) {
+        ((HazelcastCluster) manager).ownVertx();
     }
 
-    /** Declares, before the join, that Carabiner makes this Vert.x itself. It then joins without {@link LiteJoin}. */
-    public void ownVertx() {
-        manager.ownVertx();
+    public CarabinerOptions options() {
+        return manager.options();
     }
 
     /**
