@@ -39,7 +39,7 @@ jobs:
       - name: Install the programs that tests use
         run: |
           sudo apt-get update -qq
-          sudo apt-get install -qq --no-install-recommends haproxy nginx postgresql prometheus strace
+          sudo apt-get install -qq --no-install-recommends haproxy nginx postgresql prometheus strace uwsgi-plugin-python3
 
       # Ubuntu allows both only to root by default.
       - name: Let Chromium create its sandbox, and strace attach to a member

@@ -38,7 +38,7 @@ class ScriptedMember:
         self.sockets = set()  # The open ones.
         self._others = [other.url for other in others]
         self._requests = []
-        self._server = serve(self._serve, "127.0.0.1", 0, subprotocols=["carabiner.v1"], ping_interval=None)
+        self._server = serve(self._serve, "127.0.0.1", 0, subprotocols=["carabiner.v1"])
         self.url = f"http://127.0.0.1:{self._server.socket.getsockname()[1]}"
         self._thread = threading.Thread(target=self._server.serve_forever)
         self._thread.start()
