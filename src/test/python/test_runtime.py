@@ -7,7 +7,7 @@ import random
 import subprocess
 import threading
 import time
-from contextlib import closing
+from contextlib import ExitStack, closing
 
 import pytest
 
@@ -120,13 +120,26 @@ def test_interrupt_at_each_line_leaves_nothing(cluster, name):
     assert int(interrupts) > 100
 
 
-def test_abandoned_block_ends_when_it_is_collected(client, name, state):
-    block = client.lock(name, ttl=600)
-    lease = block.__enter__()
-    del block
+def enter_and_pop_all(client, name):
+    with ExitStack() as stack:
+        lease = stack.enter_context(client.lock(name, ttl=600))
+        stack.pop_all()
+        return lease
+
+
+def enter_in_a_task(client, name):
+    return asyncio.run(client.alock(name, ttl=600).__aenter__())
+
+
+@pytest.mark.parametrize("enter", [enter_and_pop_all, enter_in_a_task])
+def test_abandoned_block_ends_only_once_its_lease_is_unreachable_too(client, name, state, enter):
+    lease = enter(client, name)
     gc.collect()
 
-    assert not lease.held()
+    assert client.try_lock(name) is None
+    assert lease.held()
+    del lease
+    gc.collect()
     until(lambda: state()["state"] == "free")
 
 

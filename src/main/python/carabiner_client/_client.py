@@ -73,7 +73,7 @@ class Client:
         self, name: str, *, ttl: Seconds = 30, wait: Seconds | None = None, **options: Unpack[LockOptions]
     ) -> Lease:
         """As `lock`, without a block. Keep the lease until you release it: once collected, it is left to expire."""
-        return Lease(self._engine, Terms(name, ttl, wait, options))._acquire()
+        return Lease(self._engine, Terms(name, ttl, wait, options), of_block=False)._acquire()
 
     def try_lock(self, name: str, *, ttl: Seconds = 30, **options: Unpack[LockOptions]) -> Lease | None:
         """As `acquire`, but returns None if the lock is not free."""

@@ -32,7 +32,8 @@ class Lease:
 
     _finished = True  # For `__del__`, if `__init__` is interrupted.
 
-    def __init__(self, find_engine: Callable[[], Engine], terms: Terms) -> None:
+    def __init__(self, find_engine: Callable[[], Engine], terms: Terms, *, of_block: bool) -> None:
+        self._of_block = of_block
         self._find_engine = find_engine  # Keeps the client from being collected.
         self._engine = find_engine()
         self._state = LeaseState(terms)
@@ -87,7 +88,12 @@ class Lease:
             self._raise_if_lost(lasted, raised)
 
     def __del__(self) -> None:
-        if not self._finished:
+        """A block refers to its lease, so that `with` has ended. The caller of `acquire` may still be at work."""
+        if self._finished:
+            return
+        if self._of_block:
+            self._finish()
+        else:
             self._engine.abandon(self._state)
 
     def __reduce__(self) -> str:
@@ -163,17 +169,12 @@ class _Block:
         self._find_engine = find_engine
         self._unused = [terms]  # Of two threads, only one can pop this.
 
-    def __del__(self) -> None:
-        """A running `with` refers to its block, so no work runs under the lease any more."""
-        if self._lease:
-            self._lease._finish()
-
     def _new_lease(self) -> Lease:
         try:
             terms = self._unused.pop()
         except IndexError:
             raise RuntimeError("this block was entered before (expected: a call of lock or alock for each)") from None
-        self._lease = Lease(self._find_engine, terms)
+        self._lease = Lease(self._find_engine, terms, of_block=True)
         return self._lease
 
 
