@@ -1,6 +1,7 @@
 """Forks, cancellations, interrupts, garbage, the GIL and exit. Leases of 600 s make a leak fail a test."""
 
 import asyncio
+import contextvars
 import ctypes
 import gc
 import random
@@ -162,6 +163,23 @@ def test_collected_lease_is_left_to_expire(client, name, state, caplog):
 
     until(lambda: state()["state"] == "free")
     assert "never released" in caplog.text
+
+
+def test_dropped_lease_of_a_context_variable_expires(cluster, client, name, state):
+    """Flask's `g` is such a variable."""
+    current = contextvars.ContextVar("leases")
+
+    def request(other):
+        current.set(leases := [])  # Before the first use of the other client, which starts its thread.
+        leases.append(client.acquire(name, ttl=3))
+        return [each.acquire(f"{name}/outlasts", shared=True) for each in (client, other)]
+
+    with cluster.client() as other:
+        outlasting = contextvars.Context().run(request, other)
+
+        until(lambda: state()["state"] == "free", timeout=40)
+        for lease in outlasting:
+            lease.release()
 
 
 def test_collected_client_ends_its_thread_after_its_last_lease(cluster, name):

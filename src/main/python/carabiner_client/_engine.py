@@ -8,6 +8,7 @@ import contextlib
 import os
 import threading
 from collections.abc import Callable, Coroutine
+from contextvars import Context
 from socket import gethostname
 from typing import Any
 
@@ -112,11 +113,14 @@ class Engine:
 
     def _submit(self, begin: Callable[[], None]) -> None:
         if not self._started.locked():
-            loop = asyncio.SelectorEventLoop(new_selector())  # Here, so that the caller learns of a failure.
-            threading.Thread(target=self._run, args=[loop], name="carabiner", daemon=True).start()
+            Context().run(self._start)  # The loop and the thread would keep a copy of the caller's context.
         self._mailbox.post(lambda: None if self._closing.is_set() else begin())
         if self._closed:  # Checked second: a close that this misses comes after the post, and so answers it.
             raise client_closed()
+
+    def _start(self) -> None:
+        loop = asyncio.SelectorEventLoop(new_selector())  # Here, so that the caller learns of a failure.
+        threading.Thread(target=self._run, args=[loop], name="carabiner", daemon=True).start()
 
     def _run(self, loop: asyncio.AbstractEventLoop) -> None:
         with contextlib.closing(loop):

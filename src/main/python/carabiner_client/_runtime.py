@@ -11,6 +11,7 @@ import sys
 import time
 from collections import deque
 from collections.abc import Callable, Iterator
+from contextvars import Context
 from typing import TypeVar
 
 T = TypeVar("T")
@@ -98,7 +99,8 @@ class Mailbox:
         if self.loop and not self._woken:
             try:
                 self._woken = True
-                self.loop.call_soon_threadsafe(self.drain)
+                # By default, asyncio would copy the poster's context variables, and keep a lease in them alive.
+                self.loop.call_soon_threadsafe(self.drain, context=Context())
             except RuntimeError:  # The loop has closed.
                 self._woken = False
                 self._calls.clear()
