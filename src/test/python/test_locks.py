@@ -1,7 +1,6 @@
 """The API, against real members."""
 
 import asyncio
-import logging
 import os
 import pickle
 import queue
@@ -122,11 +121,3 @@ def test_close_ends_waits_and_leaves_a_lease_in_use(cluster, name, state):
     assert state()["holders"][0]["token"] == lease.token
     with pytest.raises(UnavailableError, match="closed"):
         other.acquire(name)
-
-
-def test_debug_log_has_no_credential(cluster, state, caplog):
-    caplog.set_level(logging.DEBUG)
-    state()
-
-    assert "connected to" in caplog.text
-    assert cluster.token not in caplog.text

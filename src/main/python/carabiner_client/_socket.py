@@ -7,6 +7,7 @@ no proxies, redirects, pings or compression of its own.
 import asyncio
 import itertools
 import json
+import logging
 import ssl
 from collections.abc import Callable
 from typing import cast
@@ -21,7 +22,7 @@ from websockets.uri import parse_uri
 from ._cluster import Answer, Identity
 from ._errors import CarabinerError, Json, Outcome, failure, parse_failure
 from ._failover import AT_MOST_ONCE_OPS, FailoverPolicy
-from ._runtime import log, now, settle
+from ._runtime import now, settle
 from ._settings import Address
 
 _SUBPROTOCOLS = [Subprotocol("carabiner.v1"), Subprotocol("carabiner.members")]
@@ -31,9 +32,10 @@ _DRAIN_TIMEOUT = 5  # How much longer an abandoned socket stays open for at-most
 _REFUSALS = {401: "unauthenticated", 403: "forbidden"}
 _CONNECTION_OPS = ("auth", "ping", "cluster.health")  # A member answers these even if it serves nothing.
 
-# At the level DEBUG, websockets logs each frame, and so the credential.
-_frame_log = log.getChild("frames")
-_frame_log.setLevel("INFO")
+# At the level DEBUG, websockets logs each frame, and so the credential. No configuration reaches this logger, because
+# it does not come from `getLogger`.
+_frame_log = logging.Logger("frames")
+_frame_log.disabled = True
 
 encode = json.JSONEncoder(separators=(",", ":"), allow_nan=False).encode
 
