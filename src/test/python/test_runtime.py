@@ -162,7 +162,7 @@ def test_collected_lease_is_left_to_expire(client, name, state, caplog):
     client.acquire(name, ttl=3)
 
     until(lambda: state()["state"] == "free")
-    assert "never released" in caplog.text
+    until(lambda: "never released" in caplog.text)
 
 
 def test_dropped_lease_of_a_context_variable_expires(cluster, client, name, state):

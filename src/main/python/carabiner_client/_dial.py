@@ -7,9 +7,11 @@ from collections.abc import Callable, Coroutine
 from socket import SOCK_STREAM, getaddrinfo
 from typing import Any, TypeVar
 
+from . import _log as log
 from ._cluster import Answer, OwnCluster
 from ._errors import AccessError, CarabinerError, Json, failure
-from ._runtime import chance, log, now, off_loop
+from ._loop import off_loop
+from ._runtime import chance, now
 from ._settings import Address
 from ._socket import Socket, connection_failure
 

@@ -12,14 +12,15 @@ from contextvars import Context
 from socket import gethostname
 from typing import Any
 
+from . import _log as log
 from ._cluster import OwnCluster
 from ._errors import CarabinerError, Json, Outcome, client_closed, failure
 from ._holder import Holder, LeaseState
 from ._link import Link
-from ._loop import new_selector, run_to_end
+from ._loop import ClientLoop, off_loop
 from ._renewals import Renewals
 from ._requester import Requester
-from ._runtime import Mailbox, log, now, off_loop, this_process
+from ._runtime import Mailbox, now, this_process
 from ._settings import Settings
 
 RELEASE_TIMEOUT = 2
@@ -119,16 +120,20 @@ class Engine:
             raise client_closed()
 
     def _start(self) -> None:
-        loop = asyncio.SelectorEventLoop(new_selector())  # Here, so that the caller learns of a failure.
+        loop = ClientLoop()  # Here, so that the caller learns of a failure.
+        loop.set_exception_handler(_log_bug)
         threading.Thread(target=self._run, args=[loop], name="carabiner", daemon=True).start()
 
-    def _run(self, loop: asyncio.AbstractEventLoop) -> None:
+    def _run(self, loop: ClientLoop) -> None:
         with contextlib.closing(loop):
             if not self._started.acquire(blocking=False):  # Taken here, where no KeyboardInterrupt can follow it.
                 return
             _running.add(self)
             self._mailbox.loop, self._thread_id = loop, threading.get_ident()
-            run_to_end(loop, loop.create_task(self._serve()))
+            loop.run_to_end(loop.create_task(self._serve()))
+            loop.jobs.put(self._finish)  # After the last message, so that `close` and the exit wait for the log.
+
+    def _finish(self) -> None:
         _running.remove(self)
         self._finished.set()
 
@@ -188,6 +193,11 @@ class Engine:
             task = asyncio.create_task(report())
             self._callbacks.add(task)
             task.add_done_callback(self._callbacks.remove)
+
+
+def _log_bug(_: asyncio.AbstractEventLoop, context: dict[str, Any]) -> None:
+    """asyncio's own handler would log on the client's thread, and show the arguments of a callback."""
+    log.error("A bug in the client", exc_info=context.get("exception") or RuntimeError(context["message"]))
 
 
 @atexit.register

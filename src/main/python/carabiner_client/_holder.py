@@ -9,11 +9,12 @@ import math
 from collections import deque
 from collections.abc import Callable
 
+from . import _log as log
 from ._errors import CarabinerError, HeldError, Json, LostError, Outcome, WaitTimeoutError, client_closed, failure
 from ._link import Link
 from ._renewals import Renewals
 from ._requester import CALL_TIMEOUT, RESPONSE_TIMEOUT, UNKNOWN_OUTCOMES, Requester, new_lease_id
-from ._runtime import backoff, chance, log, now, this_process
+from ._runtime import backoff, chance, now, this_process
 from ._socket import Socket
 from ._terms import Terms, millis
 
@@ -53,8 +54,8 @@ class LeaseState:
                 return
             try:
                 callback()
-            except Exception:
-                log.exception("a listener for the loss of lock %s has failed", self.terms.name)
+            except Exception as error:
+                log.error("a listener for the loss of lock %s has failed", self.terms.name, exc_info=error)
 
 
 class Holder(Requester):

@@ -8,11 +8,12 @@ import time
 from collections.abc import Callable
 from datetime import datetime
 
+from . import _log as log
 from ._cluster import OwnCluster
 from ._dial import Round
 from ._errors import AccessError, CarabinerError, Json, failure
 from ._failover import TICK_INTERVAL
-from ._runtime import backoff, chance, log, now
+from ._runtime import backoff, chance, now
 from ._secrets import Secrets
 from ._settings import Address, Settings
 from ._socket import Socket

@@ -1,40 +1,79 @@
-"""What the client's private event loop needs to get along with forks and with gevent."""
+"""The client's private event loop, and the threads that run whatever may block it."""
 
+from __future__ import annotations
+
+import _thread
 import asyncio
-import selectors
-import sys
+import contextlib
+import queue
 import threading
+import traceback
+from collections.abc import Callable
+from typing import TypeVar, cast
 
-from ._runtime import this_process
+from ._greenlets import new_selector, pass_to_main
+from ._runtime import settle
 
+T = TypeVar("T")
 
-def new_selector() -> selectors.BaseSelector:
-    """Chosen late, because gevent may patch `selectors` after our import."""
-    if not selectors.DefaultSelector.__module__.startswith("gevent"):
-        # A child shares its parent's epoll, and would remove the parent's sockets from it at its own exit.
-        return selectors.PollSelector() if hasattr(selectors, "PollSelector") else selectors.SelectSelector()
-    process = this_process()
-
-    class GreenletSelector(selectors.DefaultSelector):
-        """Our thread is a greenlet, and the application runs while it selects."""
-
-        def select(self, timeout: float | None = None) -> list[tuple[selectors.SelectorKey, int]]:
-            loop = asyncio.get_running_loop()
-            asyncio._set_running_loop(None)  # Django refuses its database where it finds a running loop.
-            ready = super().select(timeout)
-            if process != this_process():  # Unlike a thread, a greenlet survives a fork.
-                threading.Event().wait()
-            asyncio._set_running_loop(loop)
-            return ready
-
-    return GreenletSelector()
+Job = Callable[[], object] | None
 
 
-def run_to_end(loop: asyncio.AbstractEventLoop, task: asyncio.Task[None]) -> None:
-    while not task.done():
+class ClientLoop(asyncio.SelectorEventLoop):
+    """Comes with a worker thread, which runs `jobs` in order. It ends after the loop has closed."""
+
+    def __init__(self) -> None:
+        self.jobs: queue.SimpleQueue[Job] = queue.SimpleQueue()
+        self.drops_messages = False  # Whether the log has reached its limit of jobs.
+        super().__init__(new_selector())
+        self.set_debug(False)  # In debug mode, asyncio logs from this thread, and shows the arguments of callbacks.
+        threading.Thread(target=_work, args=[self.jobs], name="carabiner-worker", daemon=True).start()
+
+    def run_to_end(self, task: asyncio.Task[None]) -> None:
+        while not task.done():
+            try:
+                self.run_until_complete(task)
+            except (KeyboardInterrupt, SystemExit) as signalled:
+                pass_to_main(signalled)
+
+    def close(self) -> None:
+        super().close()
+        self.jobs.put(None)
+
+
+async def off_loop(function: Callable[[], T]) -> T:
+    """Runs a function that may block. Unlike `asyncio.to_thread`, this works after the main thread has ended."""
+    loop = cast(ClientLoop, asyncio.get_running_loop())
+    done: asyncio.Future[T | Exception] = loop.create_future()
+
+    def run() -> None:
+        outcome: T | Exception
         try:
-            loop.run_until_complete(task)
+            outcome = function()
+        except Exception as error:
+            outcome = error
+        except BaseException as error:  # Such as SystemExit, which would end the loop.
+            outcome = RuntimeError(repr(error))
+        with contextlib.suppress(RuntimeError):  # The client has closed.
+            loop.call_soon_threadsafe(settle, done, outcome)
+
+    try:
+        _thread.start_new_thread(run, ())  # Under gevent, Thread.start would let the application run inside our loop.
+    except RuntimeError:  # Python is exiting, or the process has reached its limit of threads.
+        loop.jobs.put(run)
+    outcome = await done
+    if isinstance(outcome, Exception):
+        raise outcome
+    return outcome
+
+
+def _work(jobs: queue.SimpleQueue[Job]) -> None:
+    while True:
+        try:
+            if (job := jobs.get()) is None:
+                return
+            job()
         except (KeyboardInterrupt, SystemExit) as signalled:
-            # Under gevent, a signal handler can run in our greenlet. Its exception is meant for the main one.
-            if gevent := sys.modules.get("gevent"):
-                gevent.get_hub().handle_system_error(type(signalled), signalled)
+            pass_to_main(signalled)
+        except Exception:  # A log filter has failed. This is what logging does for a handler.
+            traceback.print_exc()

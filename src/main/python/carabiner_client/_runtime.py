@@ -1,10 +1,7 @@
 """The clock, the identity of the process, and the ways between threads."""
 
-import _thread
 import asyncio
-import contextlib
 import functools
-import logging
 import os
 import random
 import sys
@@ -15,8 +12,6 @@ from contextvars import Context
 from typing import TypeVar
 
 T = TypeVar("T")
-
-log = logging.getLogger("carabiner_client")
 
 # Not the shared generator, which applications seed to repeat their results.
 chance = random.SystemRandom()
@@ -58,32 +53,6 @@ def backoff() -> Iterator[float]:
 def settle(future: asyncio.Future[T], value: T) -> None:
     if not future.done():
         future.set_result(value)
-
-
-async def off_loop(function: Callable[[], T]) -> T:
-    """Runs a function that may block. Unlike `asyncio.to_thread`, this works after the main thread has ended."""
-    loop = asyncio.get_running_loop()
-    done: asyncio.Future[T | Exception] = loop.create_future()
-
-    def run() -> None:
-        outcome: T | Exception
-        try:
-            outcome = function()
-        except Exception as error:
-            outcome = error
-        except BaseException as error:  # Such as SystemExit, which would end the loop.
-            outcome = RuntimeError(repr(error))
-        with contextlib.suppress(RuntimeError):  # The client has closed.
-            loop.call_soon_threadsafe(settle, done, outcome)
-
-    try:
-        _thread.start_new_thread(run, ())  # Under gevent, Thread.start would let the application run inside our loop.
-    except RuntimeError:  # Python starts no thread while it exits.
-        run()
-    outcome = await done
-    if isinstance(outcome, Exception):
-        raise outcome
-    return outcome
 
 
 class Mailbox:

@@ -4,8 +4,10 @@ import asyncio
 import math
 import ssl
 
+from . import _log as log
 from ._errors import failure
-from ._runtime import log, now, off_loop
+from ._loop import off_loop
+from ._runtime import now
 from ._settings import Settings
 
 _REREAD_TIMEOUT = 1

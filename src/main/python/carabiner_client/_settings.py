@@ -11,8 +11,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from urllib.parse import quote, urlsplit
 
+from . import _log as log
 from ._errors import invalid
-from ._runtime import log
 from ._terms import printable
 
 Credential = str | Callable[[], str] | None
