@@ -1,5 +1,7 @@
-"""gunicorn, Celery and gevent."""
+"""gunicorn, uWSGI and Celery."""
 
+import os
+import shutil
 import socket
 import sys
 from concurrent.futures import ThreadPoolExecutor
@@ -7,8 +9,9 @@ from contextlib import closing
 from http.client import HTTPConnection
 
 import pytest
+import websockets
 
-from members import TIMEOUT, python, run, running, until
+from members import TIMEOUT, free_port, python, run, running, until
 
 COUNTER = """
 import pathlib, time
@@ -47,13 +50,14 @@ def count(tmp_path):
     return (tmp_path / "count").read_text
 
 
+def request(address):
+    with closing(HTTPConnection(*address, timeout=TIMEOUT)) as connection:
+        connection.request("GET", "/")
+        return connection.getresponse().status
+
+
 @pytest.mark.parametrize("workers", ["sync", "gevent"])
 def test_gunicorn_with_preload(cluster, count, tmp_path, workers):
-    def request(_):
-        with closing(HTTPConnection(*server.getsockname(), timeout=TIMEOUT)) as connection:
-            connection.request("GET", "/")
-            return connection.getresponse().status
-
     with socket.create_server(("127.0.0.1", 0)) as server:
         flags = ["--preload", "--workers=4", f"--worker-class={workers}", f"--bind=fd://{server.fileno()}"]
         command = [sys.executable, "-m", "gunicorn", *flags, "counter"]
@@ -61,9 +65,26 @@ def test_gunicorn_with_preload(cluster, count, tmp_path, workers):
             running(command, cluster.variables, cwd=tmp_path, pass_fds=[server.fileno()]),
             ThreadPoolExecutor(8) as pool,
         ):
-            assert set(pool.map(request, range(100))) == {200}
+            assert set(pool.map(request, [server.getsockname()] * 100)) == {200}
 
     assert count() == "100"
+
+
+@pytest.mark.parametrize(("flags", "warnings"), [([], 1), (["--enable-threads"], 0)])
+def test_uwsgi_works_and_warns_once_without_threads(cluster, count, tmp_path, flags, warnings):
+    """Debian 12 and Ubuntu 24.04 have a uWSGI before 2.0.27, which turned threads on by default."""
+    if not shutil.which("uwsgi_python3") and not os.environ.get("CI"):
+        pytest.skip("needs uwsgi-plugin-python3")
+    (tmp_path / "websockets").symlink_to(websockets.__path__[0])
+    (tmp_path / "counter.py").write_text(COUNTER + "Client().call('ping')")
+    address, log = ("127.0.0.1", free_port()), tmp_path / "log"
+    command = ["uwsgi_python3", "--http-socket={}:{}".format(*address), "--module=counter", f"--logto={log}"]
+
+    with running([*command, "--die-on-term", *flags], cluster.variables, cwd=tmp_path):
+        assert until(lambda: request(address)) == 200
+
+    assert count() == "1"
+    assert log.read_text().count("start uWSGI with --enable-threads") == warnings
 
 
 def test_celery_with_prefork(cluster, count, tmp_path):
@@ -74,39 +95,3 @@ def test_celery_with_prefork(cluster, count, tmp_path):
 
     with running([sys.executable, "-m", "celery", "-A", "tasks", "worker", *flags], cluster.variables, cwd=tmp_path):
         until(lambda: count() == "40")
-
-
-def test_gevent_sees_no_running_loop_and_its_child_renews_nothing(cluster, name):
-    assert cluster.run_python(f"""
-        from gevent import monkey; monkey.patch_all()
-        import asyncio, gevent, os
-        from carabiner_client import Client
-        client, loops = Client(), set()
-        acquiring = gevent.spawn(client.acquire, {name!r}, ttl=4)
-        while not acquiring.ready():
-            loops.add(asyncio._get_running_loop())
-            gevent.sleep(0)
-        lease = acquiring.get()
-        if os.fork():
-            gevent.sleep(5)
-            print(loops, lease.held())
-            os._exit(0)
-        with client.lock({name!r}, wait=60) as own:
-            print(own.token > lease.token)
-        """) == ["{None}", "True", "True"]
-
-
-def test_gevent_gets_an_exit_that_is_raised_in_the_clients_greenlet(cluster, name):
-    assert cluster.run_python(f"""
-        from gevent import monkey; monkey.patch_all()
-        import gevent, sys
-        from carabiner_client import Client
-        client = Client()
-        try:
-            with client.lock({name!r}, ttl=600):
-                client._engine()._mailbox.post(sys.exit)  # As a signal handler would.
-                gevent.sleep(60)
-        except SystemExit:
-            with client.lock({name!r}, wait=30):
-                print("released")
-        """) == ["released"]

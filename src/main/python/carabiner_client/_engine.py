@@ -5,7 +5,9 @@ from __future__ import annotations
 import asyncio
 import atexit
 import contextlib
+import functools
 import os
+import sys
 import threading
 from collections.abc import Callable, Coroutine
 from contextvars import Context
@@ -120,6 +122,7 @@ class Engine:
             raise client_closed()
 
     def _start(self) -> None:
+        _warn_of_uwsgi_without_threads()
         loop = ClientLoop()  # Here, so that the caller learns of a failure.
         loop.set_exception_handler(_log_bug)
         threading.Thread(target=self._run, args=[loop], name="carabiner", daemon=True).start()
@@ -193,6 +196,15 @@ class Engine:
             task = asyncio.create_task(report())
             self._callbacks.add(task)
             task.add_done_callback(self._callbacks.remove)
+
+
+@functools.cache  # Once is enough, also for the workers that uWSGI forks afterward.
+def _warn_of_uwsgi_without_threads() -> None:
+    if not getattr(sys.modules.get("uwsgi"), "has_threads", True):
+        log.warning(
+            "uWSGI runs without threads: no lease is renewed between requests, and workers can hang if a lock was"
+            " taken at import; start uWSGI with --enable-threads"
+        )
 
 
 def _log_bug(_: asyncio.AbstractEventLoop, context: dict[str, Any]) -> None:

@@ -11,7 +11,7 @@ import traceback
 from collections.abc import Callable
 from typing import TypeVar, cast
 
-from ._greenlets import new_selector, pass_to_main
+from ._greenlets import RunningLoop, new_selector, pass_to_main
 from ._runtime import settle
 
 T = TypeVar("T")
@@ -25,20 +25,28 @@ class ClientLoop(asyncio.SelectorEventLoop):
     def __init__(self) -> None:
         self.jobs: queue.SimpleQueue[Job] = queue.SimpleQueue()
         self.drops_messages = False  # Whether the log has reached its limit of jobs.
-        super().__init__(new_selector())
+        self._running_loop = RunningLoop()
+        super().__init__(new_selector(self._running_loop))
         self.set_debug(False)  # In debug mode, asyncio logs from this thread, and shows the arguments of callbacks.
         threading.Thread(target=_work, args=[self.jobs], name="carabiner-worker", daemon=True).start()
 
     def run_to_end(self, task: asyncio.Task[None]) -> None:
         while not task.done():
             try:
-                self.run_until_complete(task)
+                self._take_turn(task)
             except (KeyboardInterrupt, SystemExit) as signalled:
                 pass_to_main(signalled)
 
     def close(self) -> None:
         super().close()
         self.jobs.put(None)
+
+    def _take_turn(self, task: asyncio.Task[None]) -> None:
+        self._running_loop.swap()
+        try:
+            self.run_until_complete(task)
+        finally:
+            self._running_loop.swap()
 
 
 async def off_loop(function: Callable[[], T]) -> T:
