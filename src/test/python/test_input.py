@@ -25,6 +25,7 @@ def test_bad_address(address):
         ("ttl", [0, -1, math.nan, math.inf, "30", None]),
         ("wait", [-1, math.nan, True]),
         ("at_least", [-1]),
+        ("at_most", [0, -1, math.nan, "30", False]),
         ("limit", [0, 1.5]),
     ],
 )
@@ -32,6 +33,11 @@ def test_bad_terms(field, values):
     for value in values:
         with pytest.raises(ValueError, match=rf"^{field}: .*expected"):
             Client("http://127.0.0.1").lock(**{"name": "a", field: value})
+
+
+def test_maximum_hold_below_the_minimum_hold():
+    with pytest.raises(ValueError, match=r"^at_most: 4 \(expected: 5 to"):
+        Client("http://127.0.0.1").lock("a", at_least=5, at_most=4)
 
 
 def test_option_of_redis_py():

@@ -5,6 +5,7 @@ import os
 import pickle
 import queue
 import re
+import threading
 from concurrent.futures import ThreadPoolExecutor
 from datetime import timedelta
 
@@ -64,6 +65,36 @@ def test_minimum_hold_outlasts_the_release(client, name, state):
 
     assert until(lambda: state()["holders"][0].get("kept"))
     assert client.try_lock(name) is None
+
+
+def test_maximum_hold_frees_the_lock_of_a_holder_that_hangs(client, name):
+    lost = threading.Event()
+    with pytest.raises(LostError, match="maximum hold of 6 s"), client.lock(name, ttl=4, at_most=6) as lease:
+        lease.on_lost(lost.set)
+        assert until(lambda: client.call("lock.get", lock=name)["holders"][0]["renewals"])
+        with client.lock(name, wait=TIMEOUT):
+            assert not lease.held()
+        assert lost.wait(TIMEOUT)
+
+
+def test_maximum_hold_ends_before_the_ttl_but_leaves_the_lock_until_the_release(client, name):
+    lease = client.try_lock(name, ttl=600, at_most=timedelta(seconds=3))
+    until(lambda: not lease.held())
+
+    assert client.try_lock(name) is None
+    with pytest.raises(LostError):
+        lease.release()
+    client.acquire(name, wait=TIMEOUT, at_most=None).release()
+
+
+def test_maximum_hold_counts_from_the_grant(client, name):
+    async def main():
+        async with client.alock(name, at_most=4) as lease:
+            await asyncio.sleep(0.1)
+            return lease.held()
+
+    client.acquire(name, at_least=5).release()
+    assert asyncio.run(main())
 
 
 def test_loss_is_told_off_the_clients_thread_and_raised_at_the_end(client, name, state):

@@ -72,7 +72,7 @@ class Holder(Requester):
         self._may_hold = False  # Whether the cluster may have a wait or a lease with this ID.
         self._leaves_to_expire = False
         self._ttl = self._terms.ttl
-        self._hold_until = -math.inf
+        self._at_least_until, self._at_most_until = -math.inf, math.inf
         self._due_at = self._renew_at = -math.inf
 
     def release(self) -> None:
@@ -98,7 +98,8 @@ class Holder(Requester):
             tell(error)
         else:
             self._state.token = self._ids["token"]
-            self._hold_until = now() + self._terms.at_least
+            self._at_least_until, self._at_most_until = now() + self._terms.at_least, now() + self._terms.at_most
+            self._state.safe_until = min(self._state.safe_until, self._at_most_until)
             tell(None)
             await self._keep(socket)
             if self._state.loss:
@@ -170,7 +171,7 @@ class Holder(Requester):
 
     def _count_from(self, start: float, response: Json) -> None:
         self._ttl = response["ttl"] / 1000
-        self._state.safe_until = start + self._ttl * (1 - _CLOCK_DRIFT) - _STOPPING_TIME
+        self._state.safe_until = min(start + self._ttl * (1 - _CLOCK_DRIFT) - _STOPPING_TIME, self._at_most_until)
         self._due_at = self._renew_at = start + self._ttl / 3
 
     async def _keep(self, last: Socket) -> None:
@@ -187,7 +188,9 @@ class Holder(Requester):
                 respond = functools.partial(self._on_renewal, now())
                 self._renew_at = now() + self._renewals.send(socket, self._ids, self._ttl, respond)
             await self.pause(min(self._renew_at if socket else math.inf, self._state.safe_until))
-        if now() >= self._state.safe_until:
+        if now() >= self._at_most_until:
+            self._lose(f"it has reached its maximum hold of {self._terms.at_most:g} s")
+        elif now() >= self._state.safe_until:
             self._lose("no renewal was confirmed within its ttl")
 
     def _on_renewal(self, sent: float, outcome: Outcome) -> None:
@@ -221,7 +224,7 @@ class Holder(Requester):
             log.warning("release of lock %s was not confirmed: its lease is left to expire", self._terms.name)
 
     def _args_to_give_back(self) -> Json:
-        hold = self._hold_until - now() if self._state.used else 0
+        hold = self._at_least_until - now() if self._state.used else 0
         return self._ids | {"after": millis(hold)} if hold > 0 else self._ids
 
 

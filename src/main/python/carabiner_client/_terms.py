@@ -25,6 +25,8 @@ class LockOptions(TypedDict, total=False):
     """How many of those permits to take; by default 1."""
     at_least: Seconds
     """The lock stays taken for this long after its grant, even if it is released earlier."""
+    at_most: Seconds | None
+    """This long after its grant, the lease is lost and no longer renewed. That bounds a holder that hangs."""
 
 
 class Terms:
@@ -38,6 +40,8 @@ class Terms:
         self.ttl = _seconds("ttl", ttl, 0.01, _TIME_LIMIT)
         self.wait = math.inf if wait is None else _seconds("wait", wait, 0, math.inf)
         self.at_least = _seconds("at_least", options.get("at_least", 0), 0, _TIME_LIMIT)
+        at_most = options.get("at_most")
+        self.at_most = math.inf if at_most is None else _seconds("at_most", at_most, self.at_least or 0.001, math.inf)
         self.mode = _mode(options)
 
 
