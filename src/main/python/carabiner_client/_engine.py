@@ -23,6 +23,7 @@ from ._loop import ClientLoop, off_loop
 from ._renewals import Renewals
 from ._requester import Requester
 from ._runtime import Mailbox, now, this_process
+from ._self_waits import warn_of_self_waits
 from ._settings import Settings
 
 RELEASE_TIMEOUT = 2
@@ -144,7 +145,9 @@ class Engine:
         self._drain_regularly()
         linking = asyncio.create_task(self._link.run())
         linking.add_done_callback(self._on_link_ended)
+        checking = asyncio.create_task(warn_of_self_waits(self._holders, _states_of_process))
         await self._closing.wait()
+        checking.cancel()
         for requester in self._tasks:
             requester.stop()
         deadline = now() + RELEASE_TIMEOUT
@@ -196,6 +199,11 @@ class Engine:
             task = asyncio.create_task(report())
             self._callbacks.add(task)
             task.add_done_callback(self._callbacks.remove)
+
+
+def _states_of_process() -> list[LeaseState]:
+    """Other threads own these collections, and so it reads only copies."""
+    return [state for engine in _running.copy() if engine.is_usable for state in engine._holders.copy()]
 
 
 @functools.cache  # Once is enough, also for the workers that uWSGI forks afterward.

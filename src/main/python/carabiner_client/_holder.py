@@ -6,6 +6,7 @@ a request (H1), and only the caller begins a release.
 
 import functools
 import math
+import threading
 from collections import deque
 from collections.abc import Callable
 
@@ -30,9 +31,11 @@ class LeaseState:
         self.terms = terms
         self.called_at = now()
         self.process = this_process()
+        self.thread = threading.get_ident()
         self.over = False
         self.loss_callbacks: deque[Callable[[], object]] = deque()
         # Written by the caller.
+        self.task: int | None = None  # The `id` of the task that awaits `alock`. A reference would keep its lease.
         self.used = False
         self.caller_is_gone: Callable[[], bool] = lambda: False
         # Written by the client's thread.

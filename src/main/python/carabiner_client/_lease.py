@@ -113,6 +113,7 @@ class Lease:
 
     async def _acquire_async(self) -> Lease:
         outcome: asyncio.Future[CarabinerError | None] = asyncio.Future()
+        self._state.task = id(asyncio.current_task())
         self._state.caller_is_gone = outcome.get_loop().is_closed
         try:
             self._engine.acquire(self._state, _settler(outcome))
