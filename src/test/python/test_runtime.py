@@ -121,6 +121,26 @@ def test_interrupt_at_each_line_leaves_nothing(cluster, name):
     assert int(interrupts) > 100
 
 
+@pytest.mark.parametrize("call", ["acquire(name)", "call('lock.acquire', lock=name, wait=600_000)"])
+def test_interrupt_that_wakes_no_thread_ends_a_wait(cluster, client, name, call):
+    """As on Windows, `interrupt_main` only sets a flag."""
+    with client.lock(name):
+        assert cluster.run_python(f"""
+            import _thread, threading, time
+            from carabiner_client import Client
+            client, name = Client(), {name!r}
+            def interrupt():
+                while not client.call("lock.get", lock=name)["waiting"]:
+                    time.sleep(0.05)
+                _thread.interrupt_main()
+            threading.Thread(target=interrupt).start()
+            try:
+                client.{call}
+            except KeyboardInterrupt:
+                print("interrupted")
+            """) == ["interrupted"]
+
+
 def enter_and_pop_all(client, name):
     with ExitStack() as stack:
         lease = stack.enter_context(client.lock(name, ttl=600))

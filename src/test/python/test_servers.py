@@ -72,7 +72,7 @@ def test_gunicorn_with_preload(cluster, count, tmp_path, workers):
 
 @pytest.mark.parametrize(("flags", "warnings"), [([], 1), (["--enable-threads"], 0)])
 def test_uwsgi_works_and_warns_once_without_threads(cluster, count, tmp_path, flags, warnings):
-    """Debian 12 and Ubuntu 24.04 have a uWSGI before 2.0.27, which turned threads on by default."""
+    """The uWSGI of Debian 12 and Ubuntu 24.04 has no threads by default. Newer ones always have them."""
     if not shutil.which("uwsgi_python3") and not os.environ.get("CI"):
         pytest.skip("needs uwsgi-plugin-python3")
     (tmp_path / "websockets").symlink_to(websockets.__path__[0])

@@ -11,7 +11,7 @@ from ._cluster import OwnCluster
 from ._engine import Engine
 from ._errors import CarabinerError, HeldError, Outcome, client_closed
 from ._lease import AsyncLockBlock, Lease, LockBlock
-from ._runtime import this_process
+from ._runtime import receive, this_process
 from ._settings import Credential, Settings, Tls
 from ._socket import encode
 from ._terms import LockOptions, Seconds, Terms
@@ -89,7 +89,7 @@ class Client:
         """
         outcomes: queue.SimpleQueue[Outcome] = queue.SimpleQueue()
         self._engine().call(op, json.loads(encode(args)), outcomes.put)  # A copy, and only of what JSON can carry.
-        if isinstance(outcome := outcomes.get(), CarabinerError):
+        if isinstance(outcome := receive(outcomes), CarabinerError):
             raise outcome
         return outcome
 

@@ -16,7 +16,7 @@ from typing import TypeVar
 from ._engine import RELEASE_TIMEOUT, Engine
 from ._errors import CarabinerError, failure, invalid
 from ._holder import LeaseState
-from ._runtime import Mailbox, settle, this_process
+from ._runtime import Mailbox, receive, settle, this_process
 from ._terms import Terms
 
 T = TypeVar("T")
@@ -106,7 +106,7 @@ class Lease:
         outcome: queue.SimpleQueue[CarabinerError | None] = queue.SimpleQueue()
         try:
             self._engine.acquire(self._state, outcome.put)
-            return self._begin_to_use(outcome.get())
+            return self._begin_to_use(receive(outcome))
         except BaseException:
             self._finish()
             raise

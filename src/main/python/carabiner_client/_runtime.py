@@ -1,10 +1,14 @@
 """The clock, the identity of the process, and the ways between threads."""
 
+from __future__ import annotations
+
 import asyncio
 import functools
 import os
+import queue
 import random
 import sys
+import threading
 import time
 from collections import deque
 from collections.abc import Callable, Iterator
@@ -12,6 +16,8 @@ from contextvars import Context
 from typing import TypeVar
 
 T = TypeVar("T")
+
+_INTERRUPT_INTERVAL = 0.2
 
 # Not the shared generator, which applications seed to repeat their results.
 chance = random.SystemRandom()
@@ -53,6 +59,16 @@ def backoff() -> Iterator[float]:
 def settle(future: asyncio.Future[T], value: T) -> None:
     if not future.done():
         future.set_result(value)
+
+
+def receive(outcomes: queue.SimpleQueue[T]) -> T:
+    """Waits for the client's thread. Ctrl-C interrupts no wait on Windows, so the main thread makes short ones."""
+    timeout = _INTERRUPT_INTERVAL if threading.get_ident() == threading.main_thread().ident else None
+    while True:
+        try:
+            return outcomes.get(timeout=timeout)
+        except queue.Empty:
+            continue
 
 
 class Mailbox:
