@@ -42,6 +42,31 @@ def test_refusal_ends_an_endless_wait(cluster, name, options, cause):
         client.acquire(name)
 
 
+@pytest.mark.parametrize(
+    "response",
+    [
+        b"HTTP/1.1 403 Forbidden\r\nContent-Length: 6\r\n\r\nno way",
+        b"HTTP/1.1 403 Forbidden\r\n\r\nno way",
+        b"HTTP/1.0 403 Forbidden\r\n\r\nno way",
+        b"HTTP/1.1 403 Forbidden\r\nTransfer-Encoding: chunked\r\n\r\n6\r\nno way\r\n0\r\n\r\n",
+    ],
+    ids=["length", "no length", "HTTP/1.0", "chunks"],
+)
+def test_refusal_by_a_proxy_is_an_access_error(response):
+    with (
+        socket.create_server(("127.0.0.1", 0)) as proxy,
+        ThreadPoolExecutor() as pool,
+        Client(f"http://127.0.0.1:{proxy.getsockname()[1]}") as client,
+    ):
+        acquiring = pool.submit(client.try_lock, "a")
+        with proxy.accept()[0] as connection:
+            connection.recv(4096)
+            connection.sendall(response)
+
+        with pytest.raises(AccessError, match=r"forbidden: .* 403: .*no way"):
+            acquiring.result(TIMEOUT)
+
+
 def test_revoked_token_fails_calls_while_renewals_wait_for_the_next(cluster, name, state):
     file = cluster.root / "a/tokens.yaml"  # One member that knows the token is enough.
     original = file.read_text()

@@ -8,13 +8,13 @@ import asyncio
 import itertools
 import json
 import logging
+import re
 import ssl
 from collections.abc import Callable
 from typing import cast
 
 from websockets.client import ClientProtocol
 from websockets.frames import Frame, Opcode
-from websockets.http11 import Response
 from websockets.protocol import State
 from websockets.typing import Subprotocol
 from websockets.uri import parse_uri
@@ -29,7 +29,9 @@ _SUBPROTOCOLS = [Subprotocol("carabiner.v1"), Subprotocol("carabiner.members")]
 _RESPONSE_BYTES_LIMIT = 32 << 20
 _MOVED = 4000  # The close code with which a member keeps all leases.
 _DRAIN_TIMEOUT = 5  # How much longer an abandoned socket stays open for at-most-once requests (R3).
-_REFUSALS = {401: "unauthenticated", 403: "forbidden"}
+_REFUSAL = re.compile(rb"HTTP/1\.\d (?!101)(\d{3}).*?\r\n\r\n(.{0,300})", re.DOTALL)
+_REFUSAL_CODES = {401: "unauthenticated", 403: "forbidden"}
+_HANDSHAKE_BYTES_LIMIT = 16 << 10
 _CONNECTION_OPS = ("auth", "ping", "cluster.health")  # A member answers these even if it serves nothing.
 
 # At the level DEBUG, websockets logs each frame, and so the credential. No configuration reaches this logger, because
@@ -67,6 +69,7 @@ class Socket(asyncio.Protocol):
             parse_uri(str(address)), subprotocols=_SUBPROTOCOLS, max_size=_RESPONSE_BYTES_LIMIT, logger=_frame_log
         )
         self._ids = itertools.count(1)
+        self._handshake = b""  # The start of the HTTP response.
         self._fragments = bytearray()
         self._flushing = False
 
@@ -111,7 +114,7 @@ class Socket(asyncio.Protocol):
     def close(self) -> None:
         if self._protocol.state is State.OPEN:
             self._protocol.send_close(_MOVED)
-        self._end("unavailable", "the client has closed the socket")
+        self._end("the client has closed the socket")
 
     def drain_and_close(self) -> None:
         """Closes the socket, but later if it owes a response that no other member can give."""
@@ -126,23 +129,22 @@ class Socket(asyncio.Protocol):
         self._flush()
 
     def connection_lost(self, exc: Exception | None) -> None:
-        settle(self.closed, connection_failure(self.address, exc))
+        settle(self.closed, self._refusal() or connection_failure(self.address, exc))
         self._abort()  # Otherwise Python 3.10 warns of an unclosed transport.
 
     def data_received(self, data: bytes) -> None:
         self.failover.on_received(now())
+        if self._protocol.state is State.CONNECTING:
+            self._handshake = (self._handshake + data)[:_HANDSHAKE_BYTES_LIMIT]
         self._protocol.receive_data(data)
         try:
             for event in self._protocol.events_received():
                 if isinstance(event, Frame):
                     self._on_frame(event)
-                elif isinstance(event, Response) and event.status_code != 101:
-                    reason = f"handshake refused with {event.status_code}: {bytes(event.body[:300])!r}"
-                    self._end(_REFUSALS.get(event.status_code, "unavailable"), reason)
         except (ValueError, LookupError, TypeError, AttributeError) as error:
-            self._end("unavailable", f"an invalid message: {error!r:.200}")
+            self._end(f"an invalid message: {error!r:.200}")
         if cause := self._protocol.handshake_exc or self._protocol.close_rcvd or self._protocol.parser_exc:
-            self._end("unavailable", f"closed: {cause}")
+            self._end(f"closed: {cause}")
         self._flush()
 
     def _on_frame(self, frame: Frame) -> None:
@@ -177,10 +179,18 @@ class Socket(asyncio.Protocol):
         if self.transport and (data := b"".join(self._protocol.data_to_send())):
             self.transport.write(data)
 
-    def _end(self, code: str, reason: str) -> None:
-        settle(self.closed, failure(code, f"{self.address}: {reason}"))
+    def _end(self, reason: str) -> None:
+        settle(self.closed, self._refusal() or failure("unavailable", f"{self.address}: {reason}"))
         self._flush()
         self._abort()  # A frozen member would never complete an orderly close.
+
+    def _refusal(self) -> CarabinerError | None:
+        """Read here, because not each version of websockets takes a response in chunks, or in HTTP/1.0."""
+        if not (response := _REFUSAL.match(self._handshake)):
+            return None
+        status, body = int(response[1]), response[2]
+        code = _REFUSAL_CODES.get(status, "unavailable")
+        return failure(code, f"{self.address}: handshake refused with {status}: {body!r}")
 
     def _abort(self) -> None:
         if self.transport:
