@@ -1,5 +1,7 @@
 """When the client leaves a member, and when an acquire gives up, against scripted members."""
 
+import socket
+import subprocess
 import time
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
@@ -7,7 +9,7 @@ from contextlib import ExitStack
 import pytest
 
 from carabiner_client import CarabinerError, Client, UnavailableError
-from members import TIMEOUT, until
+from members import TIMEOUT, python, running, until
 from scripted import NO_QUORUM, TOKEN, cut_off, slow, stuck, working
 
 
@@ -87,6 +89,32 @@ def test_change_without_a_response_from_the_member_that_was_left_is_unknown(scri
 
     assert adding.exception(TIMEOUT).code == "internal"
     assert not other.received("counter.add")
+
+
+@pytest.mark.parametrize("op", ["lock.get", "counter.add"])
+@pytest.mark.parametrize("fault", ["closed", "silent"])
+def test_first_call_after_a_suspension_gets_a_new_connection(scripted, op, fault):
+    other = scripted(working)
+    member = scripted(working, [other])
+    code = python(f"""
+        import ctypes
+        from carabiner_client import Client
+        client = Client({member.url!r})
+        client.call("ping")
+        libc = ctypes.PyDLL(None)  # It keeps the GIL, and so suspends all threads.
+        libc.write(1, b"suspended\\n", 10), libc.getchar(), libc.sleep(1)
+        print(client.call({op!r})["token"])
+        """)
+    with running(code, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as process:
+        process.stdout.readline()
+        member.script = lambda op, args: None
+        if fault == "closed":
+            for connection in list(member.sockets):
+                connection.socket.shutdown(socket.SHUT_RDWR)
+        member.refuses = True
+
+        assert process.communicate("\n", TIMEOUT)[0] == f"{TOKEN}\n"
+    assert (len(member.received(op)), len(other.received(op))) == (0, 1)
 
 
 def seconds_to_fail(call):

@@ -61,6 +61,7 @@ class FailoverPolicy:
         self._offers = offers
         self._ticked_at = now
         self._time = 0.0  # Of the last tick.
+        self._has_stalled = False
         self._heard_at = 0.0
         self._pinged_at = math.inf
         self._due_at: dict[int, float] = {}  # When the wait of each pending request ends.
@@ -101,7 +102,15 @@ class FailoverPolicy:
         if self._probe.failures:
             self._count_refusal()
 
+    def on_connection_checked(self) -> None:
+        self._has_stalled = False
+
+    def needs_connection_check(self, now: float) -> bool:
+        """Whether this process has stalled or was suspended, so that the connection may have broken unnoticed."""
+        return self._has_stalled or now - self._ticked_at > _GAP_LIMIT
+
     def tick(self, now: float) -> None:
+        self._has_stalled = self.needs_connection_check(now)
         self._time, self._ticked_at = self._clock(now), now
 
     def reason_to_leave(self, *, has_others: bool) -> str | None:

@@ -98,7 +98,7 @@ class Requester:
 
     async def call_once(self, op: str, args: Json, tell: Callable[[Outcome], None]) -> None:
         try:
-            socket = await self.connected(now() + RESPONSE_TIMEOUT)
+            socket = await self._checked_socket()
         except CarabinerError as error:
             tell(error)
             return
@@ -133,6 +133,15 @@ class Requester:
             is_retry = True
             await self.pause(now() + (next(pauses) if outcome else 0))
         return None
+
+    async def _checked_socket(self) -> Socket:
+        """A request that is sent only once must not be the one that finds a broken connection."""
+        socket = await self.connected(now() + RESPONSE_TIMEOUT)
+        if not socket.failover.needs_connection_check(now()):
+            return socket
+        if await self.ask(socket, "ping", {}, now() + RESPONSE_TIMEOUT) is not None:
+            socket.failover.on_connection_checked()
+        return await self.connected(now() + RESPONSE_TIMEOUT)
 
 
 def new_lease_id() -> str:
