@@ -12,7 +12,8 @@ from inspect import Parameter
 
 SEPARATOR = " | "
 # Programs call none of these. The last two are Python's own, from 3.14 on.
-INTERNAL = {"Lease.__init__", "__del__", "__repr__", "__reduce__", "__annotate__", "__annotate_func__"}
+INTERNAL = {"Lease.__init__", "__del__", "__repr__", "__reduce__", "__getstate__", "__setstate__"}
+INTERNAL |= {"__annotate__", "__annotate_func__"}
 # Python fixes their arguments.
 BLOCK_METHODS = {"__enter__", "__exit__", "__aenter__", "__aexit__"}
 

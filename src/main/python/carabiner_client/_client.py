@@ -23,6 +23,9 @@ if TYPE_CHECKING:
 class Client:
     """The locks of one cluster. One client serves all threads and event loops, and also forked children.
 
+    A copy, also one from `pickle`, has the same settings and keeps to the same cluster. It has a connection and leases
+    of its own.
+
     It connects at its first use. Without addresses, it reads `CARABINER_URL`, `CARABINER_CREDENTIAL`,
     `CARABINER_CACERT`, `CARABINER_CERT` and `CARABINER_KEY`, as the command line does.
 
@@ -104,6 +107,13 @@ class Client:
 
     def __exit__(self, *_: object) -> None:
         self.close()
+
+    def __getstate__(self) -> dict[str, Any]:
+        return {**vars(self), "_engines": {}, "_cluster": self._cluster.copy()}
+
+    def __setstate__(self, state: dict[str, Any]) -> None:
+        self._cluster = OwnCluster(state["_settings"].addresses)  # A pickle of 0.5.0 has none.
+        vars(self).update(state)
 
     def __del__(self) -> None:
         for engine in getattr(self, "_engines", {}).values():  # Absent after a call with a wrong keyword.

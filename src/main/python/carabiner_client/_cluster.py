@@ -52,6 +52,13 @@ class OwnCluster:
         self._elsewhere_since = math.inf
         self._warned: dict[tuple[Address, Identity], None] = {}
 
+    def copy(self) -> OwnCluster:
+        """Any thread may call this, because each of these steps is atomic."""
+        twin = OwnCluster(self._given)
+        twin._own, twin._last_member_had_id = self._own, self._last_member_had_id
+        twin._familiar, twin._listed = self._familiar.copy(), self._listed.copy()
+        return twin
+
     def matches(self, cluster: Identity) -> bool:
         return self._own is None or self._own.matches(cluster)
 

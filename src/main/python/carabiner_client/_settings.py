@@ -77,6 +77,15 @@ class Settings:
             if credential and not address.secure and not address.is_loopback:
                 log.warning("%s: the credential is sent in clear text; use wss", address)
 
+    def __deepcopy__(self, _: object) -> Settings:
+        """Nothing changes them, and an `SSLContext` cannot be copied."""
+        return self
+
+    def __getstate__(self) -> dict[str, object]:
+        if isinstance(self._tls, ssl.SSLContext):
+            raise TypeError("tls: an ssl.SSLContext cannot be pickled (expected: a function that returns one)")
+        return vars(self)
+
     def read_token(self) -> str | None:
         """May block."""
         return _token(self.credential()) if callable(self.credential) else self.credential
