@@ -7,7 +7,6 @@ import pickle
 import pytest
 
 from carabiner_client import Client, UnavailableError
-from members import python, run
 from scripted import working
 
 # Client("http://127.0.0.1:8080", holder="stored")

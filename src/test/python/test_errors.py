@@ -5,7 +5,15 @@ from unittest.mock import create_autospec
 
 import pytest
 
-from carabiner_client import AccessError, CarabinerError, Client, HeldError, LostError, UnavailableError, WaitTimeoutError
+from carabiner_client import (
+    AccessError,
+    CarabinerError,
+    Client,
+    HeldError,
+    LostError,
+    UnavailableError,
+    WaitTimeoutError,
+)
 
 CODES = {
     CarabinerError: "internal",
