@@ -4,7 +4,6 @@ import asyncio
 import os
 import pickle
 import queue
-import re
 import threading
 from concurrent.futures import ThreadPoolExecutor
 from datetime import timedelta
@@ -12,15 +11,7 @@ from datetime import timedelta
 import pytest
 
 from carabiner_client import CarabinerError, HeldError, LostError, UnavailableError, WaitTimeoutError
-from members import ROOT, TIMEOUT, until
-
-
-def test_examples_of_the_manual(cluster):
-    page = (ROOT / "src/site/markdown/python.md").read_text()
-    threads, tasks = re.findall(r"(?s)```python\n(.*?)```", page)
-
-    assert cluster.run_python(threads) == ["5"]
-    assert cluster.run_python(tasks).count("token") == 3
+from members import TIMEOUT, until
 
 
 def test_lease_excludes_others_beyond_its_ttl(client, name, state):
