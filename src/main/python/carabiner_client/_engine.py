@@ -65,8 +65,8 @@ class Engine:
     def acquire(self, state: LeaseState, tell: Callable[[CarabinerError | None], None]) -> None:
         def begin() -> None:
             holder = self._holders[state] = Holder(state, self._link, self._renewals, self._display_name)
-            task = self._spawn(holder, holder.run(tell, lambda: self._report_loss(state)), tell)
-            task.add_done_callback(lambda _: self._holders.pop(state))
+            holder.end_listeners.append(lambda: self._holders.pop(state))
+            self._spawn(holder, holder.run(tell, lambda: self._report_loss(state)), tell)
 
         self._submit(begin)
 
@@ -85,7 +85,7 @@ class Engine:
         def end() -> None:
             if holder := self._holders.get(state):
                 holder.release()
-                self._tasks[holder].add_done_callback(lambda _: tell(None))
+                holder.end_listeners.append(lambda: tell(None))
             else:
                 tell(None)
 
@@ -125,16 +125,20 @@ class Engine:
     def _start(self) -> None:
         _warn_of_uwsgi_without_threads()
         loop = ClientLoop()  # Here, so that the caller learns of a failure.
-        loop.set_exception_handler(_log_bug)
-        threading.Thread(target=self._run, args=[loop], name="carabiner", daemon=True).start()
+        loop.event_loop.set_exception_handler(_log_bug)
+        try:
+            threading.Thread(target=self._run, args=[loop], name="carabiner", daemon=True).start()
+        except RuntimeError:
+            loop.close()
+            raise
 
     def _run(self, loop: ClientLoop) -> None:
         with contextlib.closing(loop):
             if not self._started.acquire(blocking=False):  # Taken here, where no KeyboardInterrupt can follow it.
                 return
             _running.add(self)
-            self._mailbox.loop, self._thread_id = loop, threading.get_ident()
-            loop.run_to_end(loop.create_task(self._serve()))
+            self._mailbox.loop, self._thread_id = loop.event_loop, threading.get_ident()
+            loop.run_to_end(self._serve())
             loop.jobs.put(self._finish)  # After the last message, so that `close` and the exit wait for the log.
 
     def _finish(self) -> None:
@@ -173,18 +177,19 @@ class Engine:
 
     def _spawn(
         self, requester: Requester, work: Coroutine[Any, Any, None], fail: Callable[[CarabinerError], None]
-    ) -> asyncio.Task[None]:
+    ) -> None:
         def ended(task: asyncio.Task[None]) -> None:
             del self._tasks[requester]
             self._link.unsubscribe(requester.wake)
             if not task.cancelled() and (bug := task.exception()):
                 log.error("A bug in the client", exc_info=bug)
                 fail(failure("internal", repr(bug)))
+            for listener in requester.end_listeners:
+                listener()
 
         self._link.subscribe(requester.wake)
         task = self._tasks[requester] = asyncio.create_task(work)
         task.add_done_callback(ended)
-        return task
 
     def _lose_all(self) -> None:
         for holder in self._holders.values():

@@ -1,9 +1,11 @@
 """What the client needs under gevent and eventlet, which turn its threads into greenlets of the main thread."""
 
 import asyncio
+import contextlib
 import selectors
 import sys
 import threading
+from collections.abc import Iterator
 
 from ._runtime import this_process
 
@@ -17,8 +19,16 @@ class RunningLoop:
     def __init__(self) -> None:
         self._other: asyncio.AbstractEventLoop | None = None
 
-    def swap(self) -> None:
-        """Call this whenever the client's greenlet begins or ceases to run."""
+    @contextlib.contextmanager
+    def swapped(self) -> Iterator[None]:
+        """Surrounds the run of the client's loop, and within that each wait in which the application runs."""
+        self._swap()
+        try:
+            yield
+        finally:
+            self._swap()
+
+    def _swap(self) -> None:
         running = asyncio._get_running_loop()
         asyncio._set_running_loop(self._other)
         self._other = running
@@ -35,13 +45,12 @@ def new_selector(running_loop: RunningLoop) -> selectors.BaseSelector:
         """The application runs while this selects."""
 
         def select(self, timeout: float | None = None) -> list[tuple[selectors.SelectorKey, int]]:
-            running_loop.swap()
-            try:
-                return super().select(timeout)
-            finally:
-                if process != this_process():  # Unlike a thread, a greenlet survives a fork.
-                    threading.Event().wait()
-                running_loop.swap()
+            with running_loop.swapped():
+                try:
+                    return super().select(timeout)
+                finally:
+                    if process != this_process():  # Unlike a thread, a greenlet survives a fork.
+                        threading.Event().wait()
 
     return GreenletSelector()
 

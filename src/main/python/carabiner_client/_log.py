@@ -1,6 +1,5 @@
 """The package's log. The client's thread leaves its messages to the worker, so that a slow handler costs no lease."""
 
-import asyncio
 import functools
 import logging
 from typing import Any
@@ -14,8 +13,8 @@ _logger = logging.getLogger("carabiner_client")
 
 def _log(level: int, message: str, *args: object, **options: Any) -> None:
     """Even the check of the level waits for the worker, because it can need the lock of the module `logging`."""
-    loop = asyncio._get_running_loop()
-    if not isinstance(loop, ClientLoop):
+    loop = ClientLoop.of_this_thread()
+    if loop is None:
         _logger.log(level, message, *args, **options)
     elif loop.jobs.qsize() < _BACKLOG_LIMIT:
         loop.jobs.put(functools.partial(_logger.log, level, message, *args, **options))

@@ -8,8 +8,8 @@ import contextlib
 import queue
 import threading
 import traceback
-from collections.abc import Callable
-from typing import TypeVar, cast
+from collections.abc import Callable, Coroutine
+from typing import Any, TypeVar
 
 from ._greenlets import RunningLoop, new_selector, pass_to_main
 from ._runtime import settle
@@ -18,40 +18,47 @@ T = TypeVar("T")
 
 Job = Callable[[], object] | None
 
+_running: dict[asyncio.AbstractEventLoop | None, ClientLoop] = {}
 
-class ClientLoop(asyncio.SelectorEventLoop):
-    """Comes with a worker thread, which runs `jobs` in order. It ends after the loop has closed."""
+
+class ClientLoop:
+    """An event loop with a worker thread, which runs `jobs` in order.
+
+    It is no subclass, because asyncio's code is slower for loops of two classes, also for the application's.
+    """
 
     def __init__(self) -> None:
         self.jobs: queue.SimpleQueue[Job] = queue.SimpleQueue()
         self.drops_messages = False  # Whether the log has reached its limit of jobs.
         self._running_loop = RunningLoop()
-        super().__init__(new_selector(self._running_loop))
-        self.set_debug(False)  # In debug mode, asyncio logs from this thread, and shows the arguments of callbacks.
+        self.event_loop = asyncio.SelectorEventLoop(new_selector(self._running_loop))
+        self.event_loop.set_debug(False)  # In debug mode, asyncio would log here, and show the arguments of callbacks.
         threading.Thread(target=_work, args=[self.jobs], name="carabiner-worker", daemon=True).start()
 
-    def run_to_end(self, task: asyncio.Task[None]) -> None:
+    @staticmethod
+    def of_this_thread() -> ClientLoop | None:
+        return _running.get(asyncio._get_running_loop())
+
+    def run_to_end(self, work: Coroutine[Any, Any, None]) -> None:
+        _running[self.event_loop] = self
+        task = self.event_loop.create_task(work)
         while not task.done():
             try:
-                self._take_turn(task)
+                with self._running_loop.swapped():
+                    self.event_loop.run_until_complete(task)
             except (KeyboardInterrupt, SystemExit) as signalled:
                 pass_to_main(signalled)
 
     def close(self) -> None:
-        super().close()
+        """The worker ends after the jobs that it has."""
+        _running.pop(self.event_loop, None)
+        self.event_loop.close()
         self.jobs.put(None)
-
-    def _take_turn(self, task: asyncio.Task[None]) -> None:
-        self._running_loop.swap()
-        try:
-            self.run_until_complete(task)
-        finally:
-            self._running_loop.swap()
 
 
 async def off_loop(function: Callable[[], T]) -> T:
     """Runs a function that may block. Unlike `asyncio.to_thread`, this works after the main thread has ended."""
-    loop = cast(ClientLoop, asyncio.get_running_loop())
+    loop = asyncio.get_running_loop()
     done: asyncio.Future[T | Exception] = loop.create_future()
 
     def run() -> None:
@@ -68,7 +75,7 @@ async def off_loop(function: Callable[[], T]) -> T:
     try:
         _thread.start_new_thread(run, ())  # Under gevent, Thread.start would let the application run inside our loop.
     except RuntimeError:  # Python is exiting, or the process has reached its limit of threads.
-        loop.jobs.put(run)
+        _running[loop].jobs.put(run)
     outcome = await done
     if isinstance(outcome, Exception):
         raise outcome

@@ -1,15 +1,15 @@
 """What a task needs to make requests while sockets come and go."""
 
-import asyncio
 import copy
 import math
 import os
 from collections.abc import Callable
 
+from ._alarm import Alarm
 from ._errors import CarabinerError, HeldError, Json, LostError, Outcome, WaitTimeoutError, client_closed, failure
 from ._failover import AT_MOST_ONCE_OPS, seconds_in
 from ._link import Link
-from ._runtime import backoff, now, settle
+from ._runtime import backoff, now
 from ._socket import Socket
 from ._terms import millis
 
@@ -31,12 +31,9 @@ class Requester:
         self.ending = False  # Once this is set, `stop` does nothing, so that it cannot interrupt `give_back`.
         self.wait_end = math.inf  # Of the acquire that this task makes, if any.
         self._called_at = called_at
-        self._loop = asyncio.get_running_loop()
-        self._woken: asyncio.Future[None] | None = None
-
-    def wake(self) -> None:
-        if self._woken:
-            settle(self._woken, None)
+        self._alarm = Alarm()
+        self.wake = self._alarm.wake
+        self.end_listeners: list[Callable[[], object]] = [self._alarm.cancel]  # Cheaper than callbacks of the task.
 
     def stop(self) -> None:
         if not self.ending:
@@ -53,13 +50,8 @@ class Requester:
 
     async def pause(self, until: float) -> None:
         """Returns at that time, or when anything has changed."""
-        if self.stopped:
-            return
-        self._woken = self._loop.create_future()
-        timer = self._loop.call_later(until - now(), self.wake) if until < math.inf else None
-        await self._woken
-        if timer:
-            timer.cancel()
+        if not self.stopped:
+            await self._alarm.sleep_until(until)
 
     async def connected(self, until: float) -> Socket:
         while not self.stopped:
