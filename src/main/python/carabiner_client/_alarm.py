@@ -18,13 +18,14 @@ class Alarm:
     def __init__(self) -> None:
         self._loop = asyncio.get_running_loop()
         self._woken: asyncio.Future[None] | None = None
-        self._due_at = self._timer_ends_at = math.inf
+        self._due_at = math.inf
         self._timer: asyncio.TimerHandle | None = None
 
     def sleep_until(self, due_at: float) -> asyncio.Future[None]:
         self._due_at, self._woken = due_at, self._loop.create_future()
-        if due_at < self._timer_ends_at:
-            self._start_timer(min(due_at, now() + _FIRST_DELAY))
+        # Only delays are comparable, because the loop's clock stands still while the machine sleeps.
+        if (delay := due_at - now()) < (self._timer.when() - self._loop.time() if self._timer else math.inf):
+            self._start_timer(min(delay, _FIRST_DELAY))
         return self._woken
 
     def wake(self) -> None:
@@ -34,15 +35,15 @@ class Alarm:
     def cancel(self) -> None:
         if self._timer:
             self._timer.cancel()
-        self._timer, self._timer_ends_at = None, math.inf
+            self._timer = None
 
-    def _start_timer(self, ends_at: float) -> None:
+    def _start_timer(self, delay: float) -> None:
         self.cancel()
-        self._timer, self._timer_ends_at = self._loop.call_later(ends_at - now(), self._on_timer), ends_at
+        self._timer = self._loop.call_later(delay, self._on_timer)
 
     def _on_timer(self) -> None:
-        self._timer, self._timer_ends_at = None, math.inf
+        self._timer = None
         if now() >= self._due_at:
             self.wake()
         elif self._due_at < math.inf:
-            self._start_timer(self._due_at)
+            self._start_timer(self._due_at - now())
