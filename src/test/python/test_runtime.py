@@ -9,6 +9,7 @@ import subprocess
 import threading
 import time
 from contextlib import ExitStack, closing
+from unittest.mock import Mock
 
 import pytest
 
@@ -119,6 +120,27 @@ def test_interrupt_at_each_line_leaves_nothing(cluster, name):
         """)
 
     assert int(interrupts) > 100
+
+
+@pytest.mark.parametrize("way", ["lock", "alock"])
+def test_interrupt_at_the_end_of_a_block_releases_a_lease_that_is_kept(client, name, state, way):
+    leases = []
+
+    def keep(lease):
+        leases.append(lease)
+        lease.held = Mock(side_effect=KeyboardInterrupt)  # The end of the block calls this first.
+
+    async def main():
+        with pytest.raises(KeyboardInterrupt):
+            if way == "lock":
+                with client.lock(name, ttl=600) as lease:
+                    keep(lease)
+            else:
+                async with client.alock(name, ttl=600) as lease:
+                    keep(lease)
+
+    asyncio.run(main())
+    until(lambda: state()["state"] == "free")
 
 
 @pytest.mark.parametrize("call", ["acquire(name)", "call('lock.acquire', lock=name, wait=600_000)"])

@@ -123,6 +123,7 @@ class Lease:
             raise
 
     async def _exit_async(self, raised: type[BaseException] | None) -> None:
+        """The caller must call `_finish` afterward."""
         if self._is_ours():
             lasted = self.held()
             if self._may_wait(raised):
@@ -131,7 +132,6 @@ class Lease:
                 timer = confirmed.get_loop().call_later(RELEASE_TIMEOUT, settle, confirmed, None)
                 await confirmed
                 timer.cancel()
-            self._finish()
             self._raise_if_lost(lasted, raised)
 
     def _begin_to_use(self, error: CarabinerError | None) -> Lease:
@@ -184,8 +184,11 @@ class LockBlock(_Block):
         return self._new_lease()._acquire()
 
     def __exit__(self, raised: type[BaseException] | None, *_: object) -> None:
-        if self._lease:
-            self._lease.__exit__(raised)
+        if lease := self._lease:
+            try:
+                lease.__exit__(raised)
+            finally:
+                lease._finish()  # After an interrupt, the caller's variable would keep the lease from its finalizer.
 
 
 class AsyncLockBlock(_Block):
@@ -193,8 +196,11 @@ class AsyncLockBlock(_Block):
         return await self._new_lease()._acquire_async()
 
     async def __aexit__(self, raised: type[BaseException] | None, *_: object) -> None:
-        if self._lease:
-            await self._lease._exit_async(raised)
+        if lease := self._lease:
+            try:
+                await lease._exit_async(raised)
+            finally:
+                lease._finish()
 
 
 def _settler(future: asyncio.Future[T]) -> Callable[[T], None]:
