@@ -17,10 +17,18 @@ def nested_blocks(first, second, name, wait):
         pass
 
 
-def nested_blocks_of_a_task(first, second, name, wait):
+def nested_async_blocks(first, second, name, wait):
     async def main():
         async with first.alock(name), second.alock(name, wait=wait):
             pass
+
+    asyncio.run(main())
+
+
+def block_of_a_child_task(first, second, name, wait):
+    async def main():
+        async with first.alock(name):
+            await asyncio.gather(second.alock(name, wait=wait).__aenter__())
 
     asyncio.run(main())
 
@@ -36,13 +44,13 @@ def blocking_locks_in_two_tasks(first, second, name, wait):
     asyncio.run(main())
 
 
-def loop_inside_a_block(first, second, name, wait):
+def loop_in_a_block(first, second, name, wait):
     with first.lock(name):
         asyncio.run(second.alock(name, wait=wait).__aenter__())
 
 
 def test_each_kind_is_logged_once_and_waits_to_its_end(cluster, client, name, caplog):
-    kinds = [nested_blocks, nested_blocks_of_a_task, blocking_locks_in_two_tasks, loop_inside_a_block]
+    kinds = [nested_blocks, nested_async_blocks, block_of_a_child_task, blocking_locks_in_two_tasks, loop_in_a_block]
     with cluster.client() as other, ThreadPoolExecutor(len(kinds) + 1) as pool:
         calls = {f"{name}/{kind.__name__}": (kind, client) for kind in kinds} | {f"{name}/two": (nested_blocks, other)}
         waits = [pool.submit(kind, client, second, lock, 14) for lock, (kind, second) in calls.items()]
@@ -72,8 +80,8 @@ def test_waits_behind_other_threads_and_tasks_are_not_logged(client, name, caplo
                 pass
 
     async def main():
-        with client.lock(f"{name}/other"):
-            async with client.alock(name):
+        async with client.alock(f"{name}/other"):
+            with await asyncio.create_task(client.alock(name).__aenter__()):
                 await asyncio.gather(wait(), wait(), asyncio.to_thread(asyncio.run, wait()))
 
     asyncio.run(main())

@@ -35,7 +35,7 @@ class LeaseState:
         self.over = False
         self.loss_callbacks: deque[Callable[[], object]] = deque()
         # Written by the caller.
-        self.task: int | None = None  # The `id` of the task that awaits `alock`. A reference would keep its lease.
+        self.tasks: tuple[object, ...] = ()  # For `alock`, the result of `task_and_ancestors`.
         self.used = False
         self.caller_is_gone: Callable[[], bool] = lambda: False
         # Written by the client's thread.

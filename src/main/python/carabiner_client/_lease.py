@@ -17,6 +17,7 @@ from ._engine import RELEASE_TIMEOUT, Engine
 from ._errors import CarabinerError, failure, invalid
 from ._holder import LeaseState
 from ._runtime import Mailbox, receive, settle, this_process
+from ._self_waits import task_and_ancestors
 from ._terms import Terms
 
 T = TypeVar("T")
@@ -113,7 +114,7 @@ class Lease:
 
     async def _acquire_async(self) -> Lease:
         outcome: asyncio.Future[CarabinerError | None] = asyncio.Future()
-        self._state.task = id(asyncio.current_task())
+        self._state.tasks = task_and_ancestors()
         self._state.caller_is_gone = outcome.get_loop().is_closed
         try:
             self._engine.acquire(self._state, _settler(outcome))

@@ -4,7 +4,9 @@ The client only warns of them. A thread of a pool can take a lock for one reques
 """
 
 import asyncio
+import weakref
 from collections.abc import Callable, Collection, Iterable, Iterator
+from contextvars import ContextVar
 
 from . import _log as log
 from ._holder import LeaseState
@@ -12,6 +14,17 @@ from ._runtime import now
 
 _WARNING_DELAY = 5
 _CHECK_INTERVAL = 2
+_ANCESTOR_LIMIT = 16
+
+_tasks: ContextVar[tuple[object, ...]] = ContextVar("carabiner_client.tasks", default=())
+
+
+def task_and_ancestors() -> tuple[object, ...]:
+    """Returns a key for this task, and then those of the tasks that had used `alock` when they started it."""
+    key = weakref.ref(asyncio.current_task() or asyncio.get_running_loop())  # A task would keep its leases alive.
+    if not (tasks := _tasks.get()) or tasks[0] is not key:
+        _tasks.set(tasks := (key, *tasks[:_ANCESTOR_LIMIT]))
+    return tasks
 
 
 async def warn_of_self_waits(own: Collection[LeaseState], of_process: Callable[[], Iterable[LeaseState]]) -> None:
@@ -36,8 +49,7 @@ def _behind_own_thread(states: Iterable[LeaseState]) -> Iterator[LeaseState]:
     earlier: dict[tuple[str, int], set[int | None]] = {}
     for state in sorted((state for state in states if not state.over), key=lambda state: state.called_at):
         tasks = earlier.setdefault((state.terms.name, state.thread), set())
-        # Two tasks that both use `alock` take turns.
-        is_blocked = bool(tasks) if state.task is None else None in tasks or state.task in tasks
-        if is_blocked:
+        # Tasks that use `alock` take turns, unless one awaits the other, as `gather` does. None stands for `lock`.
+        if tasks and (not state.tasks or not tasks.isdisjoint([None, *map(id, state.tasks)])):
             yield state
-        tasks.add(state.task)
+        tasks.add(id(state.tasks[0]) if state.tasks else None)
