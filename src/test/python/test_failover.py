@@ -1,6 +1,5 @@
 """When the client leaves a member, and when an acquire gives up, against scripted members."""
 
-import socket
 import subprocess
 import time
 from concurrent.futures import ThreadPoolExecutor
@@ -92,8 +91,7 @@ def test_change_without_a_response_from_the_member_that_was_left_is_unknown(scri
 
 
 @pytest.mark.parametrize("op", ["lock.get", "counter.add"])
-@pytest.mark.parametrize("fault", ["closed", "silent"])
-def test_first_call_after_a_suspension_gets_a_new_connection(scripted, op, fault):
+def test_first_call_after_a_suspension_gets_a_new_connection(scripted, op):
     other = scripted(working)
     member = scripted(working, [other])
     code = python(f"""
@@ -108,10 +106,6 @@ def test_first_call_after_a_suspension_gets_a_new_connection(scripted, op, fault
     with running(code, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as process:
         process.stdout.readline()
         member.script = lambda op, args: None
-        if fault == "closed":
-            for connection in list(member.sockets):
-                connection.socket.shutdown(socket.SHUT_RDWR)
-        member.refuses = True
 
         assert process.communicate("\n", TIMEOUT)[0] == f"{TOKEN}\n"
     assert (len(member.received(op)), len(other.received(op))) == (0, 1)

@@ -1,8 +1,10 @@
 """What the log shows, and that it costs no lease."""
 
+import asyncio
 import logging
 import queue
 import threading
+import time
 
 import pytest
 
@@ -75,7 +77,7 @@ def test_backlog_of_a_stuck_handler_is_bounded(scripted, stuck_handler, monkeypa
     assert len(stuck_handler.messages) < 15
 
 
-def test_stuck_callback_costs_no_lease_even_if_no_thread_can_start(client, name, state, monkeypatch):
+def test_callback_stays_off_the_renewing_thread_even_if_no_thread_can_start(client, name, state, monkeypatch):
     def refuse(*_):
         raise RuntimeError("can't start new thread")
 
@@ -88,6 +90,33 @@ def test_stuck_callback_costs_no_lease_even_if_no_thread_can_start(client, name,
         assert told.get(timeout=TIMEOUT) != "carabiner"
         until(lambda: state()["holders"][0]["renewals"] > 3)
         freed.set()
+
+
+def test_late_record_has_the_time_and_place_of_its_cause(scripted, stuck_handler, caplog):
+    with Client(scripted(working).url) as client:
+        client.acquire("first")
+        client.acquire("second")
+        client.call("ping")  # Meanwhile, the client notices that both were dropped.
+        freed_at = time.time()
+        stuck_handler.freed.set()
+
+    (record,) = (each for each in caplog.records if "second" in each.message)
+    assert record.created < freed_at
+    assert record.module == "_holder"
+
+
+def test_log_goes_on_after_a_filter_has_failed(scripted, caplog, monkeypatch):
+    def cancel_the_first(record):
+        if "first" in record.getMessage():
+            raise asyncio.CancelledError
+        return True
+
+    monkeypatch.setattr(logging.getLogger("carabiner_client"), "filters", [cancel_the_first])
+    with Client(scripted(working).url) as client:
+        client.acquire("first")
+        client.acquire("second")
+
+    until(lambda: "lock second was lost" in caplog.text)
 
 
 def test_exit_waits_for_the_last_messages(cluster, name):

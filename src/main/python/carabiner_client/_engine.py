@@ -172,7 +172,7 @@ class Engine:
 
     def _on_link_ended(self, task: asyncio.Task[None]) -> None:
         if not task.cancelled():
-            log.error("A bug in the connection has closed the client", exc_info=task.exception())
+            log.error("A bug in the connection has closed the client", cause=task.exception())
             self.begin_to_close()
 
     def _spawn(
@@ -182,7 +182,7 @@ class Engine:
             del self._tasks[requester]
             self._link.unsubscribe(requester.wake)
             if not task.cancelled() and (bug := task.exception()):
-                log.error("A bug in the client", exc_info=bug)
+                log.error("A bug in the client", cause=bug)
                 fail(failure("internal", repr(bug)))
             for listener in requester.end_listeners:
                 listener()
@@ -222,7 +222,7 @@ def _warn_of_uwsgi_without_threads() -> None:
 
 def _log_bug(_: asyncio.AbstractEventLoop, context: dict[str, Any]) -> None:
     """asyncio's own handler would log on the client's thread, and show the arguments of a callback."""
-    log.error("A bug in the client", exc_info=context.get("exception") or RuntimeError(context["message"]))
+    log.error("A bug in the client", cause=context.get("exception") or RuntimeError(context["message"]))
 
 
 @atexit.register

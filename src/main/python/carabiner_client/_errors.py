@@ -14,7 +14,7 @@ class CarabinerError(Exception):
     _default_code = "internal"
 
     def __init__(self, code: str | None = None, message: str | None = None, details: Json | None = None) -> None:
-        if message is None and len(self.args) == 1:  # Python has put the positional arguments there.
+        if message is None and self.args == (code,):  # Python has put the positional arguments there.
             code, message = None, code
         self.code = self._default_code if code is None else code
         self.message = message or ""

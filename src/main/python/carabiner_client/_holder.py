@@ -58,7 +58,7 @@ class LeaseState:
             try:
                 callback()
             except Exception as error:
-                log.error("a listener for the loss of lock %s has failed", self.terms.name, exc_info=error)
+                log.error("a listener for the loss of lock %s has failed", self.terms.name, cause=error)
 
 
 class Holder(Requester):

@@ -2,7 +2,8 @@
 
 import functools
 import logging
-from typing import Any
+import sys
+import time
 
 from ._loop import ClientLoop
 
@@ -11,16 +12,25 @@ _BACKLOG_LIMIT = 20_000
 _logger = logging.getLogger("carabiner_client")
 
 
-def _log(level: int, message: str, *args: object, **options: Any) -> None:
+def _log(level: int, message: str, *args: object, cause: BaseException | None = None) -> None:
     """Even the check of the level waits for the worker, because it can need the lock of the module `logging`."""
+    created, code, line = time.time(), sys._getframe(1).f_code, sys._getframe(1).f_lineno
+    trace = None if cause is None else (type(cause), cause, cause.__traceback__)
+
+    def write() -> None:
+        if _logger.isEnabledFor(level):
+            record = _logger.makeRecord(_logger.name, level, code.co_filename, line, message, args, trace, code.co_name)
+            record.created, record.msecs = created, int(created % 1 * 1000)
+            _logger.handle(record)
+
     loop = ClientLoop.of_this_thread()
     if loop is None:
-        _logger.log(level, message, *args, **options)
+        write()
     elif loop.jobs.qsize() < _BACKLOG_LIMIT:
-        loop.jobs.put(functools.partial(_logger.log, level, message, *args, **options))
+        loop.jobs.put(write)
         loop.drops_messages = False
     elif not loop.drops_messages:
-        loop.jobs.put(functools.partial(_logger.warning, "a log handler is too slow, so messages are missing here"))
+        loop.jobs.put(lambda: _logger.warning("a log handler is too slow, so messages are missing here"))
         loop.drops_messages = True
 
 

@@ -48,6 +48,7 @@ class ClientLoop:
                     self.event_loop.run_until_complete(task)
             except (KeyboardInterrupt, SystemExit) as signalled:
                 pass_to_main(signalled)
+        self.event_loop.close()
 
     def close(self) -> None:
         """The worker ends after the jobs that it has."""
@@ -87,8 +88,16 @@ def _work(jobs: queue.SimpleQueue[Job]) -> None:
         try:
             if (job := jobs.get()) is None:
                 return
-            job()
+            _run_job(job)
         except (KeyboardInterrupt, SystemExit) as signalled:
             pass_to_main(signalled)
-        except Exception:  # A log filter has failed. This is what logging does for a handler.
+
+
+def _run_job(job: Callable[[], object]) -> None:
+    try:
+        job()
+    except (KeyboardInterrupt, SystemExit):
+        raise
+    except BaseException:  # A log handler or filter has failed, perhaps by gevent's Timeout. The log must go on.
+        with contextlib.suppress(OSError, ValueError):
             traceback.print_exc()
