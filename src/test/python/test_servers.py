@@ -70,13 +70,22 @@ def test_gunicorn_with_preload(cluster, count, tmp_path, workers):
     assert count() == "100"
 
 
-@pytest.mark.parametrize(("flags", "warnings"), [([], 1), (["--enable-threads"], 0)])
-def test_uwsgi_works_and_warns_once_without_threads(cluster, count, tmp_path, flags, warnings):
+@pytest.mark.parametrize(
+    ("flags", "warnings"),
+    [
+        ([], 1),
+        (["--master", "--enable-threads"], 1),
+        (["--master", "--enable-threads", "--lazy-apps"], 0),
+        (["--master", "--enable-threads", "--py-call-uwsgi-fork-hooks"], 0),
+    ],
+)
+def test_uwsgi_gets_one_warning_for_unsafe_settings(cluster, count, tmp_path, flags, warnings):
     """The uWSGI of Debian 12 and Ubuntu 24.04 has no threads by default. Newer ones always have them."""
     if not shutil.which("uwsgi_python3") and not os.environ.get("CI"):
         pytest.skip("needs uwsgi-plugin-python3")
     (tmp_path / "websockets").symlink_to(websockets.__path__[0])
-    (tmp_path / "counter.py").write_text(COUNTER + "Client().call('ping')")
+    avoid_hang = "client.close(); client = Client()" if warnings else ""
+    (tmp_path / "counter.py").write_text(f"{COUNTER}with Client() as second: second.call('ping')\n{avoid_hang}")
     address, log = ("127.0.0.1", free_port()), tmp_path / "log"
     command = ["uwsgi_python3", "--http-socket={}:{}".format(*address), "--module=counter", f"--logto={log}"]
 

@@ -5,9 +5,7 @@ from __future__ import annotations
 import asyncio
 import atexit
 import contextlib
-import functools
 import os
-import sys
 import threading
 from collections.abc import Callable, Coroutine
 from contextvars import Context
@@ -25,6 +23,7 @@ from ._requester import Requester
 from ._runtime import Mailbox, now, this_process
 from ._self_waits import warn_of_self_waits
 from ._settings import Settings
+from ._uwsgi import warn_of_unsafe_uwsgi
 
 RELEASE_TIMEOUT = 2
 _DRAIN_INTERVAL = 0.5
@@ -123,7 +122,7 @@ class Engine:
             raise client_closed()
 
     def _start(self) -> None:
-        _warn_of_uwsgi_without_threads()
+        warn_of_unsafe_uwsgi()
         loop = ClientLoop()  # Here, so that the caller learns of a failure.
         loop.event_loop.set_exception_handler(_log_bug)
         try:
@@ -209,15 +208,6 @@ class Engine:
 def _states_of_process() -> list[LeaseState]:
     """Other threads own these collections, and so it reads only copies."""
     return [state for engine in _running.copy() if engine.is_usable for state in engine._holders.copy()]
-
-
-@functools.cache  # Once is enough, also for the workers that uWSGI forks afterward.
-def _warn_of_uwsgi_without_threads() -> None:
-    if not getattr(sys.modules.get("uwsgi"), "has_threads", True):
-        log.warning(
-            "uWSGI runs without threads: no lease is renewed between requests, and workers can hang if a lock was"
-            " taken at import; start uWSGI with --enable-threads"
-        )
 
 
 def _log_bug(_: asyncio.AbstractEventLoop, context: dict[str, Any]) -> None:
