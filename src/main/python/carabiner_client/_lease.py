@@ -89,13 +89,12 @@ class Lease:
             self._raise_if_lost(lasted, raised)
 
     def __del__(self) -> None:
-        """A block refers to its lease, so that `with` has ended. The caller of `acquire` may still be at work."""
         if self._finished:
             return
         if self._of_block:
-            self._finish()
+            self._finish()  # A running `with` would refer to this lease through its block, so none is running.
         else:
-            self._engine.abandon(self._state)
+            self._engine.abandon(self._state)  # The caller of `acquire` may still be at work.
 
     def __reduce__(self) -> str:
         raise TypeError("a lease cannot be copied or pickled; pass its token")
