@@ -148,8 +148,9 @@ def test_interrupt_that_wakes_no_thread_ends_a_wait(cluster, client, name, call)
     """As on Windows, `interrupt_main` only sets a flag."""
     with client.lock(name):
         assert cluster.run_python(f"""
-            import _thread, threading, time
+            import _thread, signal, threading, time
             from carabiner_client import Client
+            signal.signal(signal.SIGINT, signal.default_int_handler)  # A shell's background job ignores it.
             client, name = Client(), {name!r}
             def interrupt():
                 while not client.call("lock.get", lock=name)["waiting"]:
