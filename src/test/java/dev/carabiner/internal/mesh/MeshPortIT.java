@@ -23,6 +23,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 final class MeshPortIT {
     private static final int PORTS = 20;
 
+    /** Below the ports of TestCluster, and those that closed connections keep for a minute. */
+    private static final int FIRST_PORT = 10_000;
+
     private final List<ServerSocket> taken = new ArrayList<>();
 
     @AfterEach
@@ -36,14 +39,13 @@ final class MeshPortIT {
     /** Takes ports in a row, and returns the first. */
     private int takePorts() throws IOException {
         for (int attempt = 0; attempt < 100; attempt++) {
-            taken.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-            int first = taken.get(0).getLocalPort();
+            int first = FIRST_PORT + attempt * PORTS;
             try {
                 while (taken.size() < PORTS) {
                     taken.add(new ServerSocket(first + taken.size(), 1, InetAddress.getLoopbackAddress()));
                 }
                 return first;
-            } catch (BindException | IllegalArgumentException unusable) {
+            } catch (BindException unusable) {
                 free();
             }
         }
