@@ -58,11 +58,11 @@ def test_minimum_hold_outlasts_the_release(client, name, state):
     assert client.try_lock(name) is None
 
 
-def test_maximum_hold_frees_the_lock_of_a_holder_that_hangs(client, name):
+def test_maximum_hold_frees_the_lock_of_a_holder_that_hangs(client, name, state):
     lost = threading.Event()
     with pytest.raises(LostError, match="maximum hold of 6 s"), client.lock(name, ttl=4, at_most=6) as lease:
         lease.on_lost(lost.set)
-        assert until(lambda: client.call("lock.get", lock=name)["holders"][0]["renewals"])
+        assert until(lambda: state()["holders"][0]["renewals"])
         with client.lock(name, wait=TIMEOUT):
             assert not lease.held()
         assert lost.wait(TIMEOUT)

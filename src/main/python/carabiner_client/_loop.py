@@ -48,7 +48,7 @@ class ClientLoop:
                     self.event_loop.run_until_complete(task)
             except (KeyboardInterrupt, SystemExit) as signalled:
                 pass_to_main(signalled)
-        self.event_loop.close()
+        self.event_loop.close()  # Before the worker's last job lets the program exit.
 
     def close(self) -> None:
         """The worker ends after the jobs that it has."""

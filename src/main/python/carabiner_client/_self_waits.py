@@ -45,7 +45,7 @@ async def warn_of_self_waits(own: Collection[LeaseState], of_process: Callable[[
 
 
 def _behind_own_thread(states: Iterable[LeaseState]) -> Iterator[LeaseState]:
-    """Yields each request whose thread has asked for the same lock before, and has not released it."""
+    """Yields each request whose thread holds the same lock, or has an earlier wait for it."""
     earlier: dict[tuple[str, int], set[int | None]] = {}
     for state in sorted((state for state in states if not state.over), key=lambda state: state.called_at):
         tasks = earlier.setdefault((state.terms.name, state.thread), set())

@@ -1,4 +1,4 @@
-"""Warns of the settings of uWSGI under which no thread is safe. The package cannot mend them."""
+"""Warns of the settings of uWSGI that stop the client's thread, or let a forked worker hang."""
 
 import functools
 import os
