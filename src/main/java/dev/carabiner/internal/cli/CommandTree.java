@@ -29,8 +29,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         mixinStandardHelpOptions = true,
         versionProvider = ManifestVersion.class,
         synopsisSubcommandLabel = "COMMAND",
-        description =
-                "Locks with leases and fencing tokens, a consistent-hash ring and membership for Vert.x clusters.",
+        description = "Distributed locks with leases and fencing tokens, membership, and a consistent-hash ring.",
         commandListHeading = "%nCommands:%n",
         footer = {
             "",

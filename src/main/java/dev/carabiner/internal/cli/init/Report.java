@@ -163,7 +163,7 @@ record Report(
         Path data = layout.dataDir("NAME");
         return step(
                 "Give each host Java 17 or later, " + (hasFirewall ? "nftables, " : "")
-                        + "the release in /opt/carabiner, and its folder NAME ("
+                        + "carabiner.jar in /opt/carabiner, and its folder NAME ("
                         + names(added).orElseThrow() + "). There, as root",
                 "useradd --system carabiner\n"
                         + (UnitText.isMadeBySystemd(data) ? "" : "install -d -o carabiner -m 700 " + word(data) + "\n")
