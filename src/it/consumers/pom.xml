@@ -29,6 +29,7 @@
     <module>spring-3-netty</module>
     <module>actuator-3</module>
     <module>actuator-4</module>
+    <module>shop</module>
     <module>with-lock</module>
     <module>with-lock-3</module>
     <module>beside-vertx-4</module>

@@ -1,4 +1,4 @@
-"""Runs each example of python.md."""
+"""Runs each example of the Python package in the manual."""
 
 import os
 import re
@@ -12,12 +12,23 @@ import pytest
 
 from members import ROOT, TIMEOUT, python, run, running, until
 
-PAGE = (ROOT / "src/site/markdown/python.md").read_text(encoding="utf-8")
-THREADS, TASKS, FASTAPI, JOB, LEADER, WITH_MOCK, WITH_MEMBER = re.findall(r"(?s)```python\n(.*?)```", PAGE)
+
+def examples(page, folder="src/site/markdown"):
+    return re.findall(r"(?s)```python\n(.*?)```", (ROOT / folder / f"{page}.md").read_text(encoding="utf-8"))
+
+
+THREADS, TASKS, WITH_MEMBER = examples("python")
+FASTAPI, WITH_MOCK, LEADER = examples("python-recipes")
+(JOB,) = examples("run-once")
+(README,) = examples("README", folder=".")
 
 
 def test_threads(cluster):
     assert cluster.run_python(THREADS) == ["5"]
+
+
+def test_readme(cluster):
+    assert cluster.run_python(README.replace('"http://127.0.0.1:8080"', ""))[:3] == ["billing", "with", "token"]
 
 
 def test_tasks(cluster):

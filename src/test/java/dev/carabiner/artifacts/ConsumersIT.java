@@ -158,7 +158,7 @@ final class ConsumersIT {
 
     @Test
     void modulePath_withTheFlagsOfThePage_worksAndOtherwiseNamesWhatIsMissing() throws Exception {
-        String page = Files.readString(Path.of("src/site/markdown/drop-in.md"));
+        String page = Files.readString(Path.of("src/site/markdown/cluster-manager.md"));
         String block = page.replaceFirst("(?s).*?```text\n(--add-modules.*?)\n```.*", "$1");
         List<String> flags = List.of(block.split("\\s+"));
         String main = "shop/shop.Main";

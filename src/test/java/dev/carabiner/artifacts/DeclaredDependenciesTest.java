@@ -26,7 +26,7 @@ final class DeclaredDependenciesTest {
         String version = found(Pattern.compile("<version>(.*?)</version>"), Path.of("pom.xml"))
                 .findFirst()
                 .orElseThrow();
-        List<String> tried = Stream.of("client", "drop-in", "member", "spring")
+        List<String> tried = Stream.of("client", "drop-in", "member", "shop", "spring")
                 .flatMap(name -> found(DEPENDENCIES, CONSUMERS.resolve(name).resolve("pom.xml")))
                 .map(block -> block.replace("<version>@project.version@</version>", version))
                 .toList();
@@ -53,16 +53,15 @@ final class DeclaredDependenciesTest {
     /** Only the applications have Spring, so this is what compiles and runs those samples. */
     @Test
     void springSamples_inTheDocumentation_areThoseOfTheApplicationsThatTheBuildRuns() {
-        Path page = Path.of("src", "site", "markdown", "spring.md");
+        Path withLock = CONSUMERS.resolve("with-lock");
 
-        assertThat(found(SAMPLE, page))
-                .containsExactlyElementsOf(Stream.of(
-                                code(CONSUMERS.resolve("with-lock"), "Order", "OrderRepository", "Billing"),
-                                codeIn(CONSUMERS.resolve("with-lock/src/test"), "BillingMockTest", "BillingNodeTest"),
-                                code(CONSUMERS.resolve("spring"), "Jobs", "Registry"),
-                                code(CONSUMERS.resolve("webflux"), "Orders"))
-                        .flatMap(samples -> samples)
-                        .toList());
+        assertThat(samples("spring", "testing"))
+                .containsAll(code(withLock, "Order", "OrderRepository", "Billing"))
+                .containsAll(codeIn(withLock.resolve("src/test"), "BillingMockTest", "BillingNodeTest"));
+        assertThat(samples("spring-recipes"))
+                .containsAll(code(CONSUMERS.resolve("spring"), "Jobs", "Registry"))
+                .containsAll(code(CONSUMERS.resolve("webflux"), "Orders"))
+                .hasSize(3);
     }
 
     @Test
@@ -76,25 +75,30 @@ final class DeclaredDependenciesTest {
 
     @Test
     void quarkusSamples_inTheDocumentation_areThoseOfTheApplicationThatTheBuildRuns() {
-        assertThat(found(SAMPLE, Path.of("src/site/markdown/async.md")))
-                .containsAll(code(Path.of("src/it/quarkus"), "Clients", "Orders", "LocksCheck")
-                        .toList());
+        assertThat(samples("async", "clients"))
+                .containsAll(code(Path.of("src/it/quarkus"), "Clients", "Orders", "LocksCheck"));
     }
 
     @Test
     void launcherSample_inTheDocumentation_isThatOfTheApplicationThatTheBuildRuns() {
-        assertThat(found(SAMPLE, Path.of("src/site/markdown/drop-in.md")))
-                .containsAll(code(CONSUMERS.resolve("launcher"), "Launcher").toList());
+        assertThat(samples("cluster-manager")).containsAll(code(CONSUMERS.resolve("launcher"), "Launcher"));
     }
 
-    private static Stream<String> code(Path application, String... types) {
+    private static List<String> samples(String... pages) {
+        return Stream.of(pages)
+                .flatMap(page -> found(SAMPLE, Path.of("src", "site", "markdown", page + ".md")))
+                .map(sample -> sample.replaceFirst("^packageapp;", ""))
+                .toList();
+    }
+
+    private static List<String> code(Path application, String... types) {
         return codeIn(application.resolve("src/main"), types);
     }
 
-    private static Stream<String> codeIn(Path sources, String... types) {
+    private static List<String> codeIn(Path sources, String... types) {
         return Stream.of(types)
-                .flatMap(
-                        type -> found(Pattern.compile("(?s)import .*"), sources.resolve("java/app/" + type + ".java")));
+                .flatMap(type -> found(Pattern.compile("(?s)import .*"), sources.resolve("java/app/" + type + ".java")))
+                .toList();
     }
 
     /** What matches in a file, without white space. */

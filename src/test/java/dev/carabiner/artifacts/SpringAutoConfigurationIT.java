@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the application of the page "Spring" with both jars on both lines of Spring Boot, against a cluster from {@code init}. */
+/** Runs the application of the page "ShedLock and WebFlux" with both jars on both lines of Spring Boot, against a cluster from {@code init}. */
 @Tag("alone")
 final class SpringAutoConfigurationIT {
     private static final Pattern WORKS = Pattern.compile("stock: granted to this thread true");

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs the application of the page "Spring", with the class paths that Spring Boot 4 and 3.5 give it. */
+/** Runs the application of the page "ShedLock and WebFlux", with the class paths that Spring Boot 4 and 3.5 give it. */
 @ExtendWith(SharedMembers.class)
 final class SpringConsumersIT {
     private static final Pattern ATTEMPT = Pattern.compile("tried from (\\d+) to (\\d+) and (runs|skips)");

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the code of the pages Blocking code and Migrating. */
 @ExtendWith(SharedMembers.class)
@@ -35,17 +35,11 @@ final class BlockingExamplesIT {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "blocking, BillOrder",
-        "blocking, StockRoom",
-        "blocking, MoneyTransfer",
-        "blocking, LongExport",
-        "comparison, FixedLease"
-    })
-    void example_isShownUnchanged(String page, String type) throws IOException {
+    @ValueSource(strings = {"BillOrder", "StockRoom", "LongExport"})
+    void example_isShownUnchanged(String type) throws IOException {
         String source = Files.readString(Path.of("src/test/java/dev/carabiner/examples", type + ".java"));
 
-        assertThat(Files.readString(Path.of("src/site/markdown", page + ".md")))
+        assertThat(Files.readString(Path.of("src/site/markdown/blocking.md")))
                 .contains("```java\n" + source.replaceFirst("package .*;\\n\\n", "") + "```");
     }
 

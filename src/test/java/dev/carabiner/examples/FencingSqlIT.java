@@ -19,7 +19,7 @@ final class FencingSqlIT {
     @Test
     void statements_onARowWithoutAToken_acceptTheFirstHolder_andRefuseAStaleOne(Vertx vertx, @TempDir Path folder)
             throws Exception {
-        List<String> statements = Files.readString(Path.of("src/site/markdown/java.md"))
+        List<String> statements = Files.readString(Path.of("src/site/markdown/concepts.md"))
                 .replaceFirst("(?s).*?```sql\n(.*?)```.*", "$1")
                 .lines()
                 .toList();

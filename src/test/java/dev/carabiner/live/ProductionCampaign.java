@@ -22,11 +22,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Follows the page "Running a cluster" on empty hosts, with its own commands. Only addresses
- * and names are changed, and the test runs each unit in the place of systemd. Needs root.
+ * Follows the pages "Production" and "Running a cluster" on empty hosts, with their own commands.
+ * Only addresses and names are changed, and the test runs each unit in the place of systemd. Needs root.
  *
  * <p>{@code -Dcarabiner.production.archive=FILE} names a release archive. Without it, the hosts get
- * the script and the jar in {@code target}.
+ * the jar in {@code target}, and only the operator gets the script.
  */
 final class ProductionCampaign {
     /** The fifth host takes the name of the first. */
@@ -53,11 +53,11 @@ final class ProductionCampaign {
         for (int i = 0; i <= NAMES.size(); i++) {
             EmptyHost host = new EmptyHost(networks.get(0).prefix(i), folder.resolve("host-" + i));
             hosts.add(host);
+            String script = i == NAMES.size() ? word(Path.of("target/carabiner")) : "";
             host.run(
                     archive.isEmpty()
-                            ? "install -D -t /opt/carabiner " + word(Path.of("target/carabiner")) + " "
-                                    + word(Path.of("target/carabiner.jar"))
-                            : "cp " + word(Path.of(archive)) + " .\n" + manual("tar "));
+                            ? "install -D -t /opt/carabiner " + word(Path.of("target/carabiner.jar")) + " " + script
+                            : "cp " + word(Path.of(archive)) + " .\n" + code("tar ", "compatibility"));
         }
     }
 
@@ -118,7 +118,7 @@ final class ProductionCampaign {
         System.out.println(orders(application) + " orders, of which none has failed");
     }
 
-    /** Starts the application of the page "Spring", which knows the first three hosts. */
+    /** Starts the application of the page "ShedLock and WebFlux", which knows the first three hosts. */
     private ChildProcess startSpringApplication() throws InterruptedException {
         String libraries = ShellWords.quote(String.join(":", ConsumerProcess.libraries("spring")));
         ChildProcess application = operator()
@@ -150,7 +150,7 @@ final class ProductionCampaign {
     }
 
     private void replaceTheCa() throws Exception {
-        List<String> steps = code("security.md", "init new-ca").lines().toList();
+        List<String> steps = code("init new-ca", "security").lines().toList();
         operator().run(steps.get(0));
         for (String step : steps.subList(1, steps.size())) {
             operator().run(step);
@@ -306,13 +306,17 @@ final class ProductionCampaign {
     }
 
     private String manual(String words) throws IOException {
-        return code("running.md", words);
+        return code(words, "production", "running");
     }
 
-    /** Returns the one block or span of code on the page that has these words, with our addresses. */
-    private String code(String page, String words) throws IOException {
+    /** Returns the one block or span of code on these pages that has these words, with our addresses. */
+    private String code(String words, String... names) throws IOException {
+        StringBuilder pages = new StringBuilder();
+        for (String page : names) {
+            pages.append(Files.readString(Path.of("src/site/markdown", page + ".md")));
+        }
         List<String> blocks = Pattern.compile("(?s)```\\w*\\n(.*?)```|`([^`]+)`")
-                .matcher(Files.readString(Path.of("src/site/markdown", page)))
+                .matcher(pages)
                 .results()
                 .map(block -> block.group(block.group(1) == null ? 2 : 1))
                 .filter(block -> block.contains(words))

@@ -40,16 +40,16 @@ class PagesTest {
      * differs. The application serves alone and the servers need a quorum, so their names must differ.
      */
     @Test
-    void readme_quickStarts_formSeparateClusters() {
-        CarabinerOptions application = optionsOfReadmeCommand(" Application");
-        CarabinerOptions server = optionsOfReadmeCommand(" node --raft 3");
+    void firstPrograms_formSeparateClusters() {
+        CarabinerOptions application = optionsOfCommand("drop-in", " Application");
+        CarabinerOptions server = optionsOfCommand("getting-started", " node --raft 3");
 
         assertThat(application.cluster().name()).isNotEqualTo(server.cluster().name());
     }
 
     /** The settings that the variables in front of a command give to its member. */
-    private static CarabinerOptions optionsOfReadmeCommand(String ending) {
-        List<String> commands = Page.named("README").blocks("sh").stream()
+    private static CarabinerOptions optionsOfCommand(String page, String ending) {
+        List<String> commands = Page.named(page).blocks("sh").stream()
                 .flatMap(String::lines)
                 .filter(line -> line.endsWith(ending))
                 .toList();

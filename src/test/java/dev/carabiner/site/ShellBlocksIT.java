@@ -17,10 +17,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -69,14 +69,15 @@ final class ShellBlocksIT {
                 .allSatisfy(line -> assertThat(output).containsPattern(inAnyRun(line)));
     }
 
-    @Test
-    void asyncProgram_printsWhatThePageSays(ThreeMembers members) throws Exception {
+    @ParameterizedTest
+    @CsvSource({"java, FirstLock", "async, AsyncBilling"})
+    void firstProgram_printsWhatThePageSays(String name, String type, ThreeMembers members) throws Exception {
         Platform.assumePosix("bash and symbolic links");
-        Page page = Page.named("async");
-        String command = "java -cp target/carabiner.jar AsyncBilling.java ws://localhost:8080";
+        Page page = Page.named(name);
+        String command = "java -cp target/carabiner.jar " + type + ".java ws://localhost:8080";
         assertThat(page.prose()).contains(command);
-        String program = page.blocks("java").get(0).replace("orders/42", "async-page/42");
-        Files.writeString(directory.resolve("AsyncBilling.java"), program);
+        String program = page.blocks("java").get(0).replace("orders/42", name + "-page/42");
+        Files.writeString(directory.resolve(type + ".java"), program);
 
         assertThat(run(command, members)).containsPattern("(?m)^billing with token \\d+$");
     }

@@ -37,8 +37,9 @@ class SnippetsTest {
     void javaSamples_compile(@TempDir Path classes) {
         List<JavaFileObject> samples = new ArrayList<>();
         for (Page page : Page.all()) {
-            // Those for Spring, Quarkus and the launcher are compiled in src/it: see DeclaredDependenciesTest.
+            // Those for Spring, Quarkus and the launcher need src/it: see DeclaredDependenciesTest and SpringPageIT.
             page.blocks("java").stream()
+                    .filter(code -> !code.startsWith("@WithLock"))
                     .filter(code -> !code.contains("import org.springframework."))
                     .filter(code -> !code.contains("import jakarta."))
                     .filter(code -> !code.contains("import io.vertx.launcher."))
@@ -59,15 +60,7 @@ class SnippetsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "testing, NightlyReportIT",
-        "java, CronOnOneMember",
-        "keyed, ShardedCounter",
-        "entities, Bank",
-        "entities, Visits",
-        "entities, Reminders",
-        "run-once, HourlyReport"
-    })
+    @CsvSource({"testing, NightlyReportIT", "entities, Visits", "run-once, HourlyReport"})
     void example_thatTheBuildRuns_isShownUnchanged(String page, String type) throws IOException {
         String source = Files.readString(Path.of("src/test/java/dev/carabiner/examples", type + ".java"));
 

@@ -11,7 +11,7 @@ final class ModuleAccess {
     private static final String EXPORTS = "--add-exports";
     private static final String OPENS = "--add-opens";
 
-    /** The page "Drop-in for getLock" lists the same. */
+    /** The page "The cluster manager" lists the same. */
     static final List<Need> NEEDS = List.of(
             new Need(EXPORTS, "io.vertx.core", "io.vertx.core.eventbus.impl"),
             new Need(EXPORTS, "io.vertx.core", "io.vertx.core.http.impl"),

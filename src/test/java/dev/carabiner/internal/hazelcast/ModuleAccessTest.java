@@ -56,7 +56,7 @@ class ModuleAccessTest {
 
     @Test
     void needs_areOnThePage() throws IOException {
-        assertThat(Files.readString(Path.of("src/site/markdown/drop-in.md")))
+        assertThat(Files.readString(Path.of("src/site/markdown/cluster-manager.md")))
                 .contains(ModuleAccess.NEEDS.stream()
                         .map(need -> need.flag("dev.carabiner") + "\n")
                         .toList());
