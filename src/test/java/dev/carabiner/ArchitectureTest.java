@@ -168,13 +168,14 @@ final class ArchitectureTest {
                         "May use " + name.group(1) + " (expected: a package that has a package-info)"));
     }
 
-    /** The page "Architecture" has a row for each internal package, and no arrow runs upward there. */
+    /** The page "Architecture" lists each internal package, and no arrow runs upward there. */
     @ArchTest
     static void packages_useOnlyThoseListedAfterThem(JavaClasses all) throws IOException {
-        List<String> rows = Pattern.compile("(?m)^\\| `([a-z.]+)` \\|")
+        List<String> rows = Pattern.compile("(?m)^\\| `([a-z.`, ]+)` \\|")
                 .matcher(Files.readString(Path.of("src", "site", "markdown", "architecture.md")))
                 .results()
-                .map(row -> ROOT + ".internal." + row.group(1))
+                .flatMap(cell -> Pattern.compile("`, `").splitAsStream(cell.group(1)))
+                .map(name -> ROOT + ".internal." + name)
                 .toList();
         JavaClasses internal = all.that(resideInAPackage(INTERNAL));
 
