@@ -1,4 +1,4 @@
-# Alerting rules for Prometheus. The page "Monitoring" of the documentation explains them; alerts-test.yaml tests them.
+# Alerting rules for Prometheus. The page "Monitoring" of the documentation shows how to load them; alerts-test.yaml tests them.
 groups:
   - name: carabiner
     rules:
