@@ -47,9 +47,9 @@ import java.util.function.Supplier;
  * reports a quorum, the last two limits are 8 s and 6 s, and a renewal may take half its time to live.
  *
  * <p>The client renews its leases over the next socket. It also retries each pending call there,
- * with the same {@code leaseId} and the rest of its wait. If its member has left gracefully or
- * hangs, a wait keeps its place in the queue, provided that the retry arrives within about 4 s.
- * After a crash or a dropped connection, it may lose its place. If the <em>owner</em> of a lock
+ * with the same {@code leaseId} and the rest of its wait. If its member has left gracefully, a
+ * wait keeps its place in the queue, provided that the retry arrives within about 4 s. After a
+ * crash, a hang or a dropped connection, it may lose its place. If the <em>owner</em> of a lock
  * changes, the client notices a slower response at most.
  *
  * <p>A client that releases 100 leases a second moves to the member that owns the locks, if that is

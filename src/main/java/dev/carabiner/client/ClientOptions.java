@@ -31,8 +31,8 @@ import javax.net.ssl.TrustManagerFactory;
  *     1 ms, default 10 s. Zero if it does not wait: see {@link #connectingInBackground}
  * @param silence how long a member may be silent before the client leaves it for the next one;
  *     500 ms to 1 min, default 3 s. The client sends a ping after two fifths of this time. While a
- *     renewal is late, it may leave after three fifths. A wait keeps its place in the queue if the
- *     client retries it at another member within 4 s, so with a longer time, waits may lose their places.
+ *     renewal is late, it may leave after three fifths. With 4 s or more, waits are more likely to
+ *     lose their places in the queue.
  * @param inFlight how many calls may be pending at once, including waits; 10 to 20,000, default
  *     20,000. A tenth is reserved for operations other than {@code lock.acquire}, so that waits
  *     never block renewals and releases. Cancels and renewals are each counted separately, against
