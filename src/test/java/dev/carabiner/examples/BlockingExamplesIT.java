@@ -10,19 +10,14 @@ import dev.carabiner.LockOperator;
 import dev.carabiner.SharedMembers;
 import dev.carabiner.ThreeMembers;
 import dev.carabiner.cluster.TestCluster;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs the code of the pages Blocking code and Migrating. */
+/** Runs the examples of blocking code that the manual shows or links to. */
 @ExtendWith(SharedMembers.class)
 final class BlockingExamplesIT {
     private BlockingLocks locks;
@@ -32,15 +27,6 @@ final class BlockingExamplesIT {
     void find(ThreeMembers cluster) {
         locks = cluster.member(0).locks().blocking();
         operator = new LockOperator(cluster.member(0));
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"BillOrder", "StockRoom", "LongExport"})
-    void example_isShownUnchanged(String type) throws IOException {
-        String source = Files.readString(Path.of("src/test/java/dev/carabiner/examples", type + ".java"));
-
-        assertThat(Files.readString(Path.of("src/site/markdown/blocking.md")))
-                .contains("```java\n" + source.replaceFirst("package .*;\\n\\n", "") + "```");
     }
 
     @Test

@@ -60,7 +60,14 @@ class SnippetsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"testing, NightlyReportIT", "entities, Visits", "run-once, HourlyReport"})
+    @CsvSource({
+        "blocking, BillOrder",
+        "blocking, StockRoom",
+        "blocking, LongExport",
+        "testing, NightlyReportIT",
+        "entities, Visits",
+        "run-once, HourlyReport"
+    })
     void example_thatTheBuildRuns_isShownUnchanged(String page, String type) throws IOException {
         String source = Files.readString(Path.of("src/test/java/dev/carabiner/examples", type + ".java"));
 
