@@ -55,9 +55,11 @@ final class DeclaredDependenciesTest {
     void springSamples_inTheDocumentation_areThoseOfTheApplicationsThatTheBuildRuns() {
         Path withLock = CONSUMERS.resolve("with-lock");
 
+        // The other two are Shop, which SpringPageIT runs, and NightlyReportIT.
         assertThat(samples("spring", "testing"))
                 .containsAll(code(withLock, "Order", "OrderRepository", "Billing"))
-                .containsAll(codeIn(withLock.resolve("src/test"), "BillingMockTest", "BillingNodeTest"));
+                .containsAll(codeIn(withLock.resolve("src/test"), "BillingMockTest", "BillingNodeTest"))
+                .hasSize(7);
         assertThat(samples("spring-recipes"))
                 .containsAll(code(CONSUMERS.resolve("spring"), "Jobs", "Registry"))
                 .containsAll(code(CONSUMERS.resolve("webflux"), "Orders"))
