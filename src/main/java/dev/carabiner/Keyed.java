@@ -1,13 +1,13 @@
 package dev.carabiner;
 
+import dev.carabiner.internal.entities.messaging.EntityMessaging;
+import dev.carabiner.internal.entities.messaging.TypedMessaging;
 import dev.carabiner.internal.holder.HolderLocks;
 import dev.carabiner.internal.holder.recipes.ShardAlarm;
 import dev.carabiner.internal.holder.recipes.ShardLoop;
 import dev.carabiner.internal.holder.recipes.ShardLoops;
-import dev.carabiner.internal.keyed.EntityMessaging;
 import dev.carabiner.internal.keyed.KeyedDelivery;
 import dev.carabiner.internal.keyed.KeyedMessaging;
-import dev.carabiner.internal.keyed.TypedMessaging;
 import dev.carabiner.internal.protocol.PartitionLocks;
 import dev.carabiner.internal.values.LockName;
 import dev.carabiner.internal.vertx.ContextTimers;

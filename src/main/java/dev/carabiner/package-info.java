@@ -2,7 +2,7 @@
  * The API for applications: {@link Carabiner}, one member of a cluster, and the types that
  * it returns.
  *
- * <p>May use {@code mapping}, {@code entities}, {@code entities.typed}, {@code cluster},
+ * <p>May use {@code entities.messaging}, {@code mapping}, {@code entities.typed}, {@code cluster},
  * {@code values}, {@code config}, {@code ring}, {@code hazelcast}, {@code ports}, {@code gateway},
  * {@code gateway.http}, {@code gateway.server}, {@code holder}, {@code holder.recipes},
  * {@code observe}, {@code keyed}, {@code member}, {@code vertx} and {@code protocol}.

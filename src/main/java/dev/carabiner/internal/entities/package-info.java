@@ -5,7 +5,7 @@
  * {@code base.trouble}, {@code ports} and Vert.x.
  *
  * <p>Entry classes: {@link EntityHost} runs the instances, and {@link EntitySender} finds them. Each
- * belongs to one context. The package {@code keyed} carries their messages.
+ * belongs to one context. The package {@code entities.messaging} carries their messages.
  *
  * <p>A host gives a partition a new <i>opening</i>, a number, whenever it begins to take messages for it.
  * Senders ask the members for their openings, and each message names one.

@@ -1,5 +1,7 @@
 package dev.carabiner.internal.gateway;
 
+import dev.carabiner.internal.gateway.limits.ClientRates;
+import dev.carabiner.internal.gateway.limits.ResponseBudget;
 import dev.carabiner.internal.protocol.RenewalsAndReleases;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.gateway;
 
+import dev.carabiner.internal.gateway.limits.ClientKey;
 import java.util.Optional;
 
 /**
@@ -11,5 +12,11 @@ import java.util.Optional;
  * @param host the host that the client asked for, if a proxy has replaced {@code Host}
  * @param prefix the path that a proxy has taken away, such as {@code /locks}; empty: none
  */
-public record ClientSide(
-        Optional<String> address, String shown, boolean secure, Optional<String> host, String prefix) {}
+public record ClientSide(Optional<String> address, String shown, boolean secure, Optional<String> host, String prefix) {
+    /** Returns the key under which the client's requests are counted unless it authenticates. */
+    public ClientKey key() {
+        String text = address.orElse("unknown");
+        byte[] bytes = TrustedProxies.bytes(text);
+        return bytes == null ? new ClientKey(text) : ClientKey.ofAddress(bytes);
+    }
+}

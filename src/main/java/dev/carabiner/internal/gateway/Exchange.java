@@ -5,6 +5,7 @@ import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.base.text.OwnJson;
 import dev.carabiner.internal.base.trace.RequestId;
 import dev.carabiner.internal.base.trace.RequestIds;
+import dev.carabiner.internal.gateway.limits.ResponseBudget;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;

@@ -1,5 +1,7 @@
 package dev.carabiner.internal.gateway;
 
+import dev.carabiner.internal.gateway.limits.ResponseBudget;
+
 /**
  * What the gateways of one member hold at one moment.
  *

@@ -1,6 +1,7 @@
 package dev.carabiner.internal.gateway;
 
 import dev.carabiner.ErrorCode;
+import dev.carabiner.internal.gateway.limits.ResponseBudget;
 import dev.carabiner.internal.protocol.Op;
 
 /**

@@ -1,7 +1,9 @@
 package dev.carabiner.internal.gateway;
 
-import static dev.carabiner.internal.gateway.UnsentBytes.PIECE_LIMIT;
+import static dev.carabiner.internal.gateway.limits.UnsentBytes.PIECE_LIMIT;
 
+import dev.carabiner.internal.gateway.limits.ResponseBudget;
+import dev.carabiner.internal.gateway.limits.UnsentBytes;
 import dev.carabiner.internal.vertx.Channels;
 import io.netty.channel.Channel;
 import io.vertx.core.Future;

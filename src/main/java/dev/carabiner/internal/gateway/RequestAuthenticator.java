@@ -5,6 +5,7 @@ import dev.carabiner.Identity;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.access.Authenticator;
 import dev.carabiner.internal.access.Caller;
+import dev.carabiner.internal.gateway.limits.ClientRates;
 import dev.carabiner.internal.protocol.BadRequests;
 import dev.carabiner.internal.protocol.RenewalsAndReleases;
 import io.vertx.core.Future;
@@ -108,7 +109,7 @@ public final class RequestAuthenticator {
     public Sender senderOf(RoutingContext context, RawTarget target, ClientSide client, ClientRates rates) {
         long now = System.nanoTime();
         if (!ignoresCredentials() && context.request().headers().contains("Authorization")) {
-            rates.requireRoom(ClientKey.of(client), now);
+            rates.requireRoom(client.key(), now);
         }
         Sender sender = identified(context, client);
         boolean known = sender.caller().isPresent();

@@ -2,6 +2,7 @@ package dev.carabiner.internal.gateway;
 
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.access.Caller;
+import dev.carabiner.internal.gateway.limits.ClientKey;
 import java.util.Optional;
 
 /**
@@ -19,7 +20,7 @@ public record Sender(
         RequestAuthenticator authenticator) {
     /** The key under which the request is counted. */
     public ClientKey key() {
-        return caller.flatMap(ClientKey::of).orElseGet(() -> ClientKey.of(client));
+        return caller.flatMap(ClientKey::of).orElseGet(client::key);
     }
 
     /**

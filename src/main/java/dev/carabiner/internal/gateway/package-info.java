@@ -2,9 +2,10 @@
  * What all gateways have in common. A gateway translates requests to and from one
  * {@code Operations}.
  *
- * <p>May use {@code base.text}, {@code dev.carabiner}, {@code access}, {@code protocol},
- * {@code base.trace}, {@code base.timing}, {@code vertx}, {@code operations} and Vert.x. No gateway
- * may use {@code ports}, {@code membership}, {@code hazelcast} or {@code consensus}.
+ * <p>May use {@code gateway.limits}, {@code base.text}, {@code dev.carabiner}, {@code access},
+ * {@code protocol}, {@code base.trace}, {@code base.timing}, {@code vertx}, {@code operations} and
+ * Vert.x. No gateway may use {@code ports}, {@code membership}, {@code hazelcast} or
+ * {@code consensus}.
  *
  * <p>{@link ObservedOperations} are the operations as one gateway sees them.
  * {@link RequestAuthenticator} identifies callers. {@link Exchange} is one HTTP request and its
@@ -33,11 +34,11 @@
  * </ul>
  *
  * <p>Glossary: a <b>gateway</b> is one way into a member, such as HTTP, WebSocket or the event bus.
- * A client is <b>in debt</b> while its needless renewals and releases alone exceed its rate.
  */
 @NullMarked
 @CheckReturnValue
 package dev.carabiner.internal.gateway;
 
 import com.google.errorprone.annotations.CheckReturnValue;
+import dev.carabiner.internal.gateway.limits.ResponseBudget;
 import org.jspecify.annotations.NullMarked;

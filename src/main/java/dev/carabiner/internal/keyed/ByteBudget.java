@@ -5,7 +5,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Bounds what waits in the queue of a context, in number and in bytes. Thread-safe. */
-final class ByteBudget {
+public final class ByteBudget {
     private static final long BYTES = 64 << 20;
     /** What a message takes besides its body. So at most 131,072 messages wait. */
     private static final int OVERHEAD = 512;
@@ -31,7 +31,7 @@ final class ByteBudget {
     }
 
     /** As {@link #take(int)}, but leaves a tenth to the other keys. */
-    boolean take(String key, int length) {
+    public boolean take(String key, int length) {
         boolean fits = usedByKey.getOrDefault(key, 0L) < BYTES - BYTES / 10 && take(length);
         if (fits) {
             usedByKey.merge(key, (long) length + OVERHEAD, Long::sum);
@@ -39,7 +39,7 @@ final class ByteBudget {
         return fits;
     }
 
-    void free(String key, int length) {
+    public void free(String key, int length) {
         free(length);
         usedByKey.computeIfPresent(
                 key, (same, bytes) -> bytes == (long) length + OVERHEAD ? null : bytes - length - OVERHEAD);

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * The headers and the body of a message or of a reply. Codecs of the event bus carry the body, and
  * the sender may choose one, as on the event bus.
  */
-interface KeyedContent {
+public interface KeyedContent {
     MultiMap headers();
 
     /**

@@ -23,20 +23,20 @@ public final class KeyedDelivery {
         this.codecs = codecs;
     }
 
-    KeyedEnvelope envelope() {
+    public KeyedEnvelope envelope() {
         return envelope;
     }
 
-    KeyedContent content() {
+    public KeyedContent content() {
         return content;
     }
 
     /** The way back to the sender, for responses that do not come from the handler. */
-    ReturnPath sender() {
+    public ReturnPath sender() {
         return sender;
     }
 
-    KeyedDelivery answeredThrough(ReturnPath other) {
+    public KeyedDelivery answeredThrough(ReturnPath other) {
         return new KeyedDelivery(envelope, content, other, codecs);
     }
 
@@ -63,7 +63,7 @@ public final class KeyedDelivery {
     }
 
     /** Tells the sender of a message that asks for no reply that the handler has taken it. */
-    void confirm() {
+    public void confirm() {
         sender.reply(KeyedContent.of(codecs, null, new DeliveryOptions()));
     }
 

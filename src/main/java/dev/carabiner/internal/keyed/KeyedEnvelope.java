@@ -11,9 +11,9 @@ package dev.carabiner.internal.keyed;
  * @param timeoutMillis how long the sender waits from now on
  * @param depth above 0 if a step of an entity has sent the message
  */
-record KeyedEnvelope(String key, long version, boolean forwarded, boolean send, long timeoutMillis, int depth) {
+public record KeyedEnvelope(String key, long version, boolean forwarded, boolean send, long timeoutMillis, int depth) {
     /** Messages for entities are never forwarded, so there the flag marks the question for the openings. */
-    boolean asksForOpenings() {
+    public boolean asksForOpenings() {
         return forwarded;
     }
 }

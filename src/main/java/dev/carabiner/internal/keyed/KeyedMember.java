@@ -28,7 +28,7 @@ import java.util.function.Consumer;
  * What all senders and handlers of keyed messages on one member share: its ring, its clock, its
  * consumers, and its link to other members. Thread-safe.
  */
-final class KeyedMember {
+public final class KeyedMember {
     /**
      * The most unanswered requests of one handler. Each keeps a few hundred bytes, and its body
      * until it is handled.
@@ -98,7 +98,7 @@ final class KeyedMember {
         return id;
     }
 
-    long nanoTime() {
+    public long nanoTime() {
         return ticker.nanoTime();
     }
 
@@ -121,7 +121,7 @@ final class KeyedMember {
         return ring.refresh().timeout(REFRESH_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    KeyedRoutes routes() {
+    public KeyedRoutes routes() {
         RingView view = ring.view();
         KeyedRoutes known = routes;
         if (!known.isOf(view)) {
@@ -152,7 +152,7 @@ final class KeyedMember {
     }
 
     /** Gives all messages for an address to one consumer, on any thread. Returns what ends that. */
-    Runnable listen(String address, Consumer<KeyedDelivery> consumer) {
+    public Runnable listen(String address, Consumer<KeyedDelivery> consumer) {
         if (consumers.putIfAbsent(address, consumer) != null) {
             throw new IllegalStateException("address: " + address
                     + " has a consumer on this member (expected: at most one, to keep messages in order)");
@@ -161,7 +161,7 @@ final class KeyedMember {
     }
 
     /** Runs a task, on any thread, once this member has left. */
-    Timers.Timer whenLeft(Runnable task) {
+    public Timers.Timer whenLeft(Runnable task) {
         leaving.add(task);
         if (left) {
             left();
@@ -174,11 +174,11 @@ final class KeyedMember {
         List.copyOf(leaving).stream().filter(leaving::remove).forEach(Runnable::run);
     }
 
-    RingView view() {
+    public RingView view() {
         return ring.view();
     }
 
-    OrderedSender.Transport<KeyedContent> transport(Context context) {
+    public OrderedSender.Transport<KeyedContent> transport(Context context) {
         return new Transport(context);
     }
 
@@ -248,7 +248,7 @@ final class KeyedMember {
     }
 
     /** Other members tell this failure by its text, so the wording must not change. */
-    String noConsumer(String address) {
+    public String noConsumer(String address) {
         return "address: " + address + " has no consumer at the owner";
     }
 }

@@ -4,7 +4,6 @@ import dev.carabiner.ErrorCode;
 import dev.carabiner.Member;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.entities.EntityObserver;
-import dev.carabiner.internal.entities.Step;
 import dev.carabiner.internal.ports.BulkBus;
 import dev.carabiner.internal.ports.SharedRing;
 import dev.carabiner.internal.vertx.Contexts;
@@ -125,7 +124,7 @@ public final class KeyedMessaging {
         return submit(newRequest(address, key, body, options, true), translate).mapEmpty();
     }
 
-    static KeyedRequest newRequest(
+    public static KeyedRequest newRequest(
             String address, String key, @Nullable Object body, DeliveryOptions options, boolean send) {
         requireAddress(address);
         KeyedHeaders.requireUser(options);
@@ -142,11 +141,11 @@ public final class KeyedMessaging {
     }
 
     /** Sends a request. Runs on the context of the caller, and gets its root. */
-    interface Lane {
+    public interface Lane {
         void accept(Context root, KeyedRequest request, Completable<KeyedContent> response);
     }
 
-    Future<Message<Object>> submit(KeyedRequest request, UnaryOperator<Throwable> translate, Lane send) {
+    public Future<Message<Object>> submit(KeyedRequest request, UnaryOperator<Throwable> translate, Lane send) {
         Context context = sender();
         Promise<Message<Object>> promise = Contexts.promise(context);
         Completable<KeyedContent> response = (reply, failure) -> {
@@ -215,19 +214,19 @@ public final class KeyedMessaging {
     }
 
     /** Returns a promise that completes on the context of the caller, or anywhere if that has ended. */
-    <T> Promise<T> promise() {
+    public <T> Promise<T> promise() {
         return Contexts.promise(vertx.getOrCreateContext());
     }
 
-    Optional<Step> currentStep() {
-        return StepContexts.current(vertx);
+    public Vertx vertx() {
+        return vertx;
     }
 
-    EntityObserver entityObserver() {
+    public EntityObserver entityObserver() {
         return entityObserver;
     }
 
-    KeyedMember member() {
+    public KeyedMember member() {
         return member;
     }
 
@@ -256,7 +255,7 @@ public final class KeyedMessaging {
     }
 
     /** Repeats a task on a context that the application cannot block. Returns what ends that. */
-    Runnable everySecond(Runnable task) {
+    public Runnable everySecond(Runnable task) {
         try {
             long timer = Contexts.setPeriodic(watchdog, 1_000, tick -> task.run());
             return () -> watchdog.owner().cancelTimer(timer);

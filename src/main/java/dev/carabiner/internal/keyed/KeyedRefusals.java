@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * can use. So a successful reply needs no extra header, and the receiver need not look at its
  * headers: decoding them costs time even if there are none.
  */
-final class KeyedRefusals {
+public final class KeyedRefusals {
     /**
      * The failure code of a message that was not delivered. The text begins with the version of the
      * ring and a colon.
@@ -31,12 +31,12 @@ final class KeyedRefusals {
     private KeyedRefusals() {}
 
     /** The failure of a message that was certainly not delivered. */
-    static OperationFailure unavailable(String why, long ringVersion) {
+    public static OperationFailure unavailable(String why, long ringVersion) {
         return failure(ErrorCode.UNAVAILABLE, why, ringVersion);
     }
 
     /** The failure of a message of which it is unknown whether it was delivered. */
-    static OperationFailure unknown(String why, long ringVersion) {
+    public static OperationFailure unknown(String why, long ringVersion) {
         return failure(ErrorCode.TIMEOUT, why, ringVersion);
     }
 
@@ -55,7 +55,7 @@ final class KeyedRefusals {
     }
 
     /** Tells the sender that its message was not delivered, or that this is unknown. */
-    static void tell(ReturnPath sender, OperationFailure refusal) {
+    public static void tell(ReturnPath sender, OperationFailure refusal) {
         sender.fail(codeOf(refusal), textOf(refusal));
     }
 

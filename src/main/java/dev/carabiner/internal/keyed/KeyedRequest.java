@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param forwarded whether the message came from another member
  * @param depth see {@link KeyedEnvelope}
  */
-record KeyedRequest(
+public record KeyedRequest(
         String address,
         String key,
         @Nullable Object body,
@@ -20,7 +20,7 @@ record KeyedRequest(
         boolean send,
         boolean forwarded,
         int depth) {
-    KeyedRequest(
+    public KeyedRequest(
             String address,
             String key,
             @Nullable Object body,
@@ -30,11 +30,11 @@ record KeyedRequest(
         this(address, key, body, options, send, forwarded, 0);
     }
 
-    KeyedRequest atDepth(int other) {
+    public KeyedRequest atDepth(int other) {
         return other == depth ? this : new KeyedRequest(address, key, body, options, send, forwarded, other);
     }
 
-    long timeoutMillis() {
+    public long timeoutMillis() {
         return options.getSendTimeout();
     }
 

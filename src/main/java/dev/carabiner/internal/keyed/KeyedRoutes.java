@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The owners of keys by one view of the ring. Immutable. */
-final class KeyedRoutes {
+public final class KeyedRoutes {
     private final RingView view;
     private final Map<String, Optional<String>> idOfName = new HashMap<>();
     private final Set<String> ids = new HashSet<>();
@@ -30,7 +30,7 @@ final class KeyedRoutes {
         return view.version() == other.version(); // Each version stands for one ring.
     }
 
-    long version() {
+    public long version() {
         return view.version();
     }
 

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Carries the sender's trace to the handler, in headers, as the event bus does. Keys stay out of it. */
-final class KeyedTraces {
+public final class KeyedTraces {
     private KeyedTraces() {}
 
     /** Returns the request with the headers of a span that ends with the reply; itself without a tracer. */
@@ -44,14 +44,14 @@ final class KeyedTraces {
     }
 
     /** Returns the message with a span on its own context, which its response ends; itself without a tracer. */
-    static KeyedDelivery received(Context own, String address, KeyedDelivery delivery) {
+    public static KeyedDelivery received(Context own, String address, KeyedDelivery delivery) {
         return receive(own, "keyed.handle", address, delivery)
                 .map(span -> delivery.answeredThrough(new Ending(delivery.sender(), span)))
                 .orElse(delivery);
     }
 
     /** Loads an entity in the trace of the message that needs it, on the context of that step. */
-    static <T> Future<T> loading(Context own, String address, KeyedDelivery cause, Supplier<Future<T>> load) {
+    public static <T> Future<T> loading(Context own, String address, KeyedDelivery cause, Supplier<Future<T>> load) {
         Optional<Span> span = receive(own, "entity.load", address, cause);
         Future<T> loaded = load.get();
         span.ifPresent(open -> loaded.onComplete(outcome -> open.end(Map.of(), outcome.cause())));

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <R> the type of a response
  */
-final class OrderedSender<R> {
+public final class OrderedSender<R> {
     private static final System.Logger LOG = System.getLogger(OrderedSender.class.getName());
 
     private final Ports<R> ports;
@@ -63,7 +63,7 @@ final class OrderedSender<R> {
 
     /** Sends to a member. */
     @FunctionalInterface
-    interface Transport<R> {
+    public interface Transport<R> {
         /**
          * Sends a message. The future completes within {@code timeoutMillis}. Messages to one
          * address of one member arrive in order. May throw.

@@ -1,9 +1,8 @@
 /**
  * Carries messages of the application straight to the member that owns their key.
  *
- * <p>May use {@code base.text}, {@code entities.typed}, {@code mapping}, {@code protocol},
- * {@code dev.carabiner}, {@code ring}, {@code base.binary}, {@code hotkeys}, {@code base.timing},
- * {@code base.trouble}, {@code entities}, {@code ports}, {@code vertx} and Vert.x.
+ * <p>May use {@code dev.carabiner}, {@code ring}, {@code base.binary}, {@code hotkeys},
+ * {@code entities}, {@code ports}, {@code vertx} and Vert.x.
  *
  * <p>Entry class: {@link KeyedMessaging}. Every sending context has an {@link OrderedSender}, every
  * consumer a {@link KeyedSubscription}; each belongs to the context that uses it. Between members,

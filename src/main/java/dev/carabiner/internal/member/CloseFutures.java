@@ -1,8 +1,8 @@
 package dev.carabiner.internal.member;
 
+import dev.carabiner.internal.entities.messaging.StepContexts;
 import dev.carabiner.internal.holder.HolderLocks;
 import dev.carabiner.internal.holder.scope.CallerScopes;
-import dev.carabiner.internal.keyed.StepContexts;
 import dev.carabiner.internal.vertx.Contexts;
 import dev.carabiner.internal.vertx.Verticles;
 import io.vertx.core.Context;

@@ -1,12 +1,12 @@
 /**
  * A member as a whole: it joins, serves and leaves.
  *
- * <p>May use {@code lock.diagnosis}, {@code entities}, {@code dev.carabiner}, {@code config},
- * {@code ring}, {@code lock.rules}, {@code protocol}, {@code access}, {@code holder},
- * {@code holder.scope}, {@code holder.lease}, {@code vertx}, {@code ports}, {@code membership},
- * {@code hazelcast}, {@code consensus.host}, {@code mesh}, {@code base.binary}, {@code base.trace}, {@code lock},
- * {@code lock.coordinator}, {@code lock.service}, {@code operations}, {@code lock.shareddata},
- * {@code keyed} and Vert.x.
+ * <p>May use {@code entities.messaging}, {@code lock.diagnosis}, {@code entities},
+ * {@code dev.carabiner}, {@code config}, {@code ring}, {@code lock.rules}, {@code protocol},
+ * {@code access}, {@code holder}, {@code holder.scope}, {@code holder.lease}, {@code vertx},
+ * {@code ports}, {@code membership}, {@code hazelcast}, {@code consensus.host}, {@code mesh},
+ * {@code base.binary}, {@code base.trace}, {@code lock}, {@code lock.coordinator},
+ * {@code lock.service}, {@code operations}, {@code lock.shareddata}, {@code keyed} and Vert.x.
  *
  * <p>Entry class: {@link MemberService}. {@link LazyLockProvider} starts one when an application
  * that only named the cluster manager asks for its first lock. {@link GracefulShutdown} has the order

@@ -1,10 +1,11 @@
 /**
  * The operations that a member offers, the same behind every gateway.
  *
- * <p>May use {@code lock.diagnosis}, {@code lock.documents}, {@code values}, {@code dev.carabiner},
- * {@code ring}, {@code lock.rules}, {@code protocol}, {@code access}, {@code base.timing},
- * {@code base.trace}, {@code hotkeys}, {@code vertx}, {@code ports}, {@code lock},
- * {@code lock.coordinator}, {@code lock.service}, {@code holder.lease}, {@code keyed} and Vert.x.
+ * <p>May use {@code entities.messaging}, {@code lock.diagnosis}, {@code lock.documents},
+ * {@code values}, {@code dev.carabiner}, {@code ring}, {@code lock.rules}, {@code protocol},
+ * {@code access}, {@code base.timing}, {@code base.trace}, {@code hotkeys}, {@code vertx},
+ * {@code ports}, {@code lock}, {@code lock.coordinator}, {@code lock.service},
+ * {@code holder.lease}, {@code keyed} and Vert.x.
  *
  * <p>Entry classes: {@link Operations} and {@link Session}, which gateways see. A request goes from
  * its {@link MemberSession} to {@link MemberOperations}, which paces it in the {@link CallIntake},

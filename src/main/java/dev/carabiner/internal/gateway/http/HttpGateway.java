@@ -8,7 +8,7 @@ import dev.carabiner.internal.gateway.AwaitedReplies;
 import dev.carabiner.internal.gateway.Exchange;
 import dev.carabiner.internal.gateway.Failures;
 import dev.carabiner.internal.gateway.ObservedOperations;
-import dev.carabiner.internal.gateway.OpenCount;
+import dev.carabiner.internal.gateway.limits.OpenCount;
 import dev.carabiner.internal.operations.Session;
 import dev.carabiner.internal.operations.Session.Close;
 import io.vertx.core.Context;

@@ -2,8 +2,8 @@ package dev.carabiner.internal.gateway.http;
 
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.gateway.AdmittedRequest;
-import dev.carabiner.internal.gateway.ClientKey;
-import dev.carabiner.internal.gateway.RenewalCharges;
+import dev.carabiner.internal.gateway.limits.ClientKey;
+import dev.carabiner.internal.gateway.limits.RenewalCharges;
 import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.RenewalsAndReleases;
 import io.vertx.core.Future;

@@ -1,9 +1,9 @@
 /**
  * Offers the operations over HTTP, together with the contract, the dashboard, health and metrics.
  *
- * <p>May use {@code base.text}, {@code dev.carabiner}, {@code config}, {@code access},
- * {@code protocol}, {@code base.trace}, {@code vertx}, {@code operations}, {@code gateway} and
- * Vert.x.
+ * <p>May use {@code gateway.limits}, {@code base.text}, {@code dev.carabiner}, {@code config},
+ * {@code access}, {@code protocol}, {@code base.trace}, {@code vertx}, {@code operations},
+ * {@code gateway} and Vert.x.
  *
  * <p>Entry class: {@link HttpGateway}.
  *

@@ -4,7 +4,7 @@ import dev.carabiner.Identity;
 import dev.carabiner.internal.gateway.GatewayInstrumentation;
 import dev.carabiner.internal.gateway.Readiness;
 import dev.carabiner.internal.gateway.RequestAuthenticator;
-import dev.carabiner.internal.gateway.ResponseBudget;
+import dev.carabiner.internal.gateway.limits.ResponseBudget;
 import dev.carabiner.internal.gateway.ws.SocketTimeouts;
 import dev.carabiner.internal.operations.Operations;
 import dev.carabiner.internal.vertx.UnlistedVerticle;
@@ -45,7 +45,7 @@ public final class Gateways {
                 settings,
                 SocketTimeouts.DEFAULT,
                 watch,
-                ResponseBudget.ofHeap(watch.observer()));
+                ResponseBudget.ofHeap(watch.observer()::slowReaderClosed));
     }
 
     static Future<Gateways> open(

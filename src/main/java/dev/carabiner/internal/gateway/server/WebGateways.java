@@ -1,12 +1,12 @@
 package dev.carabiner.internal.gateway.server;
 
-import dev.carabiner.internal.gateway.ClientRates;
-import dev.carabiner.internal.gateway.ConnectionLimiter;
 import dev.carabiner.internal.gateway.ObservedOperations;
-import dev.carabiner.internal.gateway.OpenCount;
-import dev.carabiner.internal.gateway.ResponseBudget;
 import dev.carabiner.internal.gateway.http.BodyReader;
 import dev.carabiner.internal.gateway.http.HttpGateway;
+import dev.carabiner.internal.gateway.limits.ClientRates;
+import dev.carabiner.internal.gateway.limits.ConnectionLimiter;
+import dev.carabiner.internal.gateway.limits.OpenCount;
+import dev.carabiner.internal.gateway.limits.ResponseBudget;
 import dev.carabiner.internal.gateway.ws.BacklogBudget;
 import dev.carabiner.internal.gateway.ws.EventHandover;
 import dev.carabiner.internal.gateway.ws.SocketLimits;

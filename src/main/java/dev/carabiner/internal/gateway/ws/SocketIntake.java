@@ -1,8 +1,8 @@
 package dev.carabiner.internal.gateway.ws;
 
 import dev.carabiner.OperationFailure;
-import dev.carabiner.internal.gateway.ClientRates;
-import dev.carabiner.internal.gateway.RenewalCharges;
+import dev.carabiner.internal.gateway.limits.ClientRates;
+import dev.carabiner.internal.gateway.limits.RenewalCharges;
 import dev.carabiner.internal.gateway.ws.QueuedMessage.Kind;
 import dev.carabiner.internal.gateway.ws.ReadBackpressure.Reason;
 import dev.carabiner.internal.protocol.LockFailures;

@@ -1,7 +1,7 @@
 package dev.carabiner.internal.gateway.ws;
 
-import dev.carabiner.internal.gateway.ClientRates;
-import dev.carabiner.internal.gateway.ResponseBudget;
+import dev.carabiner.internal.gateway.limits.ClientRates;
+import dev.carabiner.internal.gateway.limits.ResponseBudget;
 
 /**
  * The limits that apply to every socket.

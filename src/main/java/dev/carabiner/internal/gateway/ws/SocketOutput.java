@@ -1,6 +1,6 @@
 package dev.carabiner.internal.gateway.ws;
 
-import dev.carabiner.internal.gateway.UnsentBytes;
+import dev.carabiner.internal.gateway.limits.UnsentBytes;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
 import io.vertx.core.Future;

@@ -1,9 +1,9 @@
 /**
  * Offers the operations over WebSockets, and over the event-bus bridge for browsers.
  *
- * <p>May use {@code base.text}, {@code dev.carabiner}, {@code access}, {@code protocol},
- * {@code base.trace}, {@code base.timing}, {@code vertx}, {@code operations}, {@code gateway},
- * {@code gateway.eventbus} and Vert.x.
+ * <p>May use {@code gateway.limits}, {@code base.text}, {@code dev.carabiner}, {@code access},
+ * {@code protocol}, {@code base.trace}, {@code base.timing}, {@code vertx}, {@code operations},
+ * {@code gateway}, {@code gateway.eventbus} and Vert.x.
  *
  * <p>Entry class: {@link WebSocketGateway}. Each socket has a {@link WebSocketConnection}, and a
  * {@link Subprotocol} that defines the form of its messages. A request passes the

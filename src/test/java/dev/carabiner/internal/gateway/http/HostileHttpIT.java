@@ -5,12 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.carabiner.internal.gateway.Await;
 import dev.carabiner.internal.gateway.Exchange;
 import dev.carabiner.internal.gateway.GatewayInstrumentation;
-import dev.carabiner.internal.gateway.GatewayObserver;
 import dev.carabiner.internal.gateway.RawPeer;
 import dev.carabiner.internal.gateway.RawPeer.Response;
 import dev.carabiner.internal.gateway.Readiness;
-import dev.carabiner.internal.gateway.ResponseBudget;
 import dev.carabiner.internal.gateway.ScriptedOperations;
+import dev.carabiner.internal.gateway.limits.ResponseBudget;
 import dev.carabiner.internal.gateway.server.Gateways;
 import dev.carabiner.internal.gateway.server.TestGatewaySettings;
 import io.vertx.core.Future;
@@ -166,8 +165,7 @@ class HostileHttpIT {
         HttpServer server = Await.result(vertx.createHttpServer()
                 .requestHandler(request -> bodies.read(request)
                         .onSuccess(body -> request.response().end())
-                        .onFailure(new Exchange(
-                                request, java.util.Map.of(), ResponseBudget.ofHeap(GatewayObserver.NONE))::fail))
+                        .onFailure(new Exchange(request, java.util.Map.of(), ResponseBudget.ofHeap(() -> {}))::fail))
                 .listen(0, "127.0.0.1"));
         try (RawPeer peer = new RawPeer(server.actualPort())) {
             send(peer, CHECK + "Content-Length: 900\r\n\r\n{");

@@ -5,11 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.carabiner.internal.gateway.Await;
 import dev.carabiner.internal.gateway.GatewayInstrumentation;
-import dev.carabiner.internal.gateway.GatewayObserver;
 import dev.carabiner.internal.gateway.RawPeer;
 import dev.carabiner.internal.gateway.Readiness;
-import dev.carabiner.internal.gateway.ResponseBudget;
 import dev.carabiner.internal.gateway.ScriptedOperations;
+import dev.carabiner.internal.gateway.limits.ResponseBudget;
 import dev.carabiner.internal.gateway.ws.SocketTimeouts;
 import dev.carabiner.internal.operations.IdentifiedOperations;
 import dev.carabiner.internal.operations.Session.Close;
@@ -78,7 +77,7 @@ final class OutdatedSocketIT {
                         TestGatewaySettings.of("127.0.0.1", 0, 1, 4_096, 65_536, 100),
                         SocketTimeouts.DEFAULT,
                         GatewayInstrumentation.NONE,
-                        ResponseBudget.ofHeap(GatewayObserver.NONE)))
+                        ResponseBudget.ofHeap(() -> {})))
                 .actualPort();
         peer = new RawPeer(port);
         assertThat(welcome(peer).getString("clusterId")).isEqualTo("x");

@@ -5,11 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.gateway.Await;
 import dev.carabiner.internal.gateway.GatewayInstrumentation;
-import dev.carabiner.internal.gateway.GatewayObserver;
 import dev.carabiner.internal.gateway.RawPeer;
 import dev.carabiner.internal.gateway.Readiness;
-import dev.carabiner.internal.gateway.ResponseBudget;
 import dev.carabiner.internal.gateway.ScriptedOperations;
+import dev.carabiner.internal.gateway.limits.ResponseBudget;
 import dev.carabiner.internal.gateway.ws.SocketTimeouts;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -28,7 +27,7 @@ public final class ScriptedGateways {
     public static Gateways open(
             Vertx vertx, ScriptedOperations operations, GatewaySettings settings, SocketTimeouts times)
             throws Exception {
-        return open(vertx, operations, settings, times, ResponseBudget.ofHeap(GatewayObserver.NONE));
+        return open(vertx, operations, settings, times, ResponseBudget.ofHeap(() -> {}));
     }
 
     static Gateways open(

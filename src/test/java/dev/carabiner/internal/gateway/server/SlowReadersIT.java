@@ -5,10 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.TestAuthority;
 import dev.carabiner.internal.gateway.Await;
-import dev.carabiner.internal.gateway.GatewayObserver;
 import dev.carabiner.internal.gateway.RawPeer;
-import dev.carabiner.internal.gateway.ResponseBudget;
 import dev.carabiner.internal.gateway.ScriptedOperations;
+import dev.carabiner.internal.gateway.limits.ResponseBudget;
 import dev.carabiner.internal.gateway.ws.SocketTimeouts;
 import dev.carabiner.internal.operations.Session.Close;
 import io.vertx.core.Future;
@@ -55,12 +54,7 @@ class SlowReadersIT {
 
     private final ScriptedOperations operations = new ScriptedOperations();
     private final AtomicInteger closed = new AtomicInteger();
-    private final ResponseBudget budget = new ResponseBudget(BUDGET, System::nanoTime, new GatewayObserver() {
-        @Override
-        public void slowReaderClosed() {
-            closed.incrementAndGet();
-        }
-    });
+    private final ResponseBudget budget = new ResponseBudget(BUDGET, System::nanoTime, closed::incrementAndGet);
     private final List<AutoCloseable> peers = new ArrayList<>();
 
     private Vertx vertx;

@@ -7,12 +7,11 @@ import dev.carabiner.internal.access.Caller;
 import dev.carabiner.internal.access.NewToken;
 import dev.carabiner.internal.gateway.Await;
 import dev.carabiner.internal.gateway.GatewayInstrumentation;
-import dev.carabiner.internal.gateway.GatewayObserver;
 import dev.carabiner.internal.gateway.RawPeer;
 import dev.carabiner.internal.gateway.RawPeer.Response;
 import dev.carabiner.internal.gateway.Readiness;
-import dev.carabiner.internal.gateway.ResponseBudget;
 import dev.carabiner.internal.gateway.ScriptedOperations;
+import dev.carabiner.internal.gateway.limits.ResponseBudget;
 import dev.carabiner.internal.gateway.ws.SocketTimeouts;
 import dev.carabiner.internal.operations.Session.Close;
 import io.vertx.core.Future;
@@ -101,7 +100,7 @@ class TokenGatewaysIT {
                 settings,
                 times,
                 GatewayInstrumentation.NONE,
-                ResponseBudget.ofHeap(GatewayObserver.NONE));
+                ResponseBudget.ofHeap(() -> {}));
     }
 
     @Test

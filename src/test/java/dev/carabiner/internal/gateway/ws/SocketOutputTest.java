@@ -2,9 +2,8 @@ package dev.carabiner.internal.gateway.ws;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.carabiner.internal.gateway.ClientRates;
-import dev.carabiner.internal.gateway.GatewayObserver;
-import dev.carabiner.internal.gateway.ResponseBudget;
+import dev.carabiner.internal.gateway.limits.ClientRates;
+import dev.carabiner.internal.gateway.limits.ResponseBudget;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -30,7 +29,7 @@ class SocketOutputTest {
                 SocketTimeouts.DEFAULT,
                 new ClientRates(OptionalInt.empty(), OptionalInt.empty()),
                 BacklogBudget.ofHeap(),
-                ResponseBudget.ofHeap(GatewayObserver.NONE),
+                ResponseBudget.ofHeap(() -> {}),
                 EventHandover.ofHeap());
         SocketOutput output = new SocketOutput(
                 socket(),

@@ -4,12 +4,11 @@ import dev.carabiner.OperationFailure;
 import dev.carabiner.config.AuthOptions;
 import dev.carabiner.internal.access.Authenticator;
 import dev.carabiner.internal.access.Caller;
-import dev.carabiner.internal.gateway.ClientRates;
 import dev.carabiner.internal.gateway.ClientSide;
-import dev.carabiner.internal.gateway.GatewayObserver;
 import dev.carabiner.internal.gateway.RequestAuthenticator;
-import dev.carabiner.internal.gateway.ResponseBudget;
 import dev.carabiner.internal.gateway.Sender;
+import dev.carabiner.internal.gateway.limits.ClientRates;
+import dev.carabiner.internal.gateway.limits.ResponseBudget;
 import dev.carabiner.internal.operations.Session;
 import dev.carabiner.ordering.CongestedQueue;
 import dev.carabiner.ordering.LeaseOp;
@@ -43,7 +42,7 @@ public final class SocketQueue implements SocketIntake.Outlet {
                 SocketTimeouts.DEFAULT,
                 new ClientRates(rate, rate),
                 BacklogBudget.ofHeap(),
-                ResponseBudget.ofHeap(GatewayObserver.NONE),
+                ResponseBudget.ofHeap(() -> {}),
                 EventHandover.ofHeap());
         SocketIntake intake = new SocketIntake(
                 JsonFrames.plain(), principal(), limits, new ReadBackpressure(() -> {}, () -> {}), this);

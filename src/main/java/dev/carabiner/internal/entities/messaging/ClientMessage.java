@@ -1,4 +1,4 @@
-package dev.carabiner.internal.keyed;
+package dev.carabiner.internal.entities.messaging;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;

@@ -1,4 +1,4 @@
-package dev.carabiner.internal.gateway;
+package dev.carabiner.internal.gateway.limits;
 
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;

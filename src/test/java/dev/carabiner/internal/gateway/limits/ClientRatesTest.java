@@ -1,9 +1,10 @@
-package dev.carabiner.internal.gateway;
+package dev.carabiner.internal.gateway.limits;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.gateway.ClientSide;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
@@ -95,6 +96,6 @@ class ClientRatesTest {
     }
 
     private static ClientKey client(String address) {
-        return ClientKey.of(new ClientSide(Optional.of(address), address, false, Optional.empty(), ""));
+        return new ClientSide(Optional.of(address), address, false, Optional.empty(), "").key();
     }
 }

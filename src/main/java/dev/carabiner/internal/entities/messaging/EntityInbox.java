@@ -1,4 +1,4 @@
-package dev.carabiner.internal.keyed;
+package dev.carabiner.internal.entities.messaging;
 
 import dev.carabiner.Entity;
 import dev.carabiner.ErrorCode;
@@ -7,6 +7,14 @@ import dev.carabiner.internal.entities.EntityFailures;
 import dev.carabiner.internal.entities.EntityHost;
 import dev.carabiner.internal.entities.EntityMessage;
 import dev.carabiner.internal.entities.Openings;
+import dev.carabiner.internal.keyed.ByteBudget;
+import dev.carabiner.internal.keyed.KeyedContent;
+import dev.carabiner.internal.keyed.KeyedDelivery;
+import dev.carabiner.internal.keyed.KeyedMember;
+import dev.carabiner.internal.keyed.KeyedMessaging;
+import dev.carabiner.internal.keyed.KeyedRefusals;
+import dev.carabiner.internal.keyed.KeyedTraces;
+import dev.carabiner.internal.keyed.ReturnPath;
 import dev.carabiner.internal.vertx.Contexts;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;

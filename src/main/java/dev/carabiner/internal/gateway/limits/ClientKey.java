@@ -1,4 +1,4 @@
-package dev.carabiner.internal.gateway;
+package dev.carabiner.internal.gateway.limits;
 
 import dev.carabiner.internal.access.Caller;
 import dev.carabiner.internal.access.Subject;
@@ -20,29 +20,21 @@ public record ClientKey(String text) {
     private static final String SUBJECT = "subject ";
 
     /** Returns the key of a caller that has authenticated; empty for one that need not. */
-    static Optional<ClientKey> of(Caller caller) {
+    public static Optional<ClientKey> of(Caller caller) {
         return caller.subject().equals(Subject.ANYBODY)
                 ? Optional.empty()
                 : Optional.of(new ClientKey(SUBJECT + caller.subject()));
     }
 
-    /** Returns the key of a client that has not authenticated. */
-    static ClientKey of(ClientSide client) {
-        return client.address().map(ClientKey::ofAddress).orElseGet(() -> new ClientKey("unknown"));
+    /** Returns the key of a client that has not authenticated, by its IPv4 or IPv6 address. */
+    public static ClientKey ofAddress(byte[] address) {
+        return new ClientKey(
+                address.length <= NETWORK_BYTES
+                        ? NetUtil.bytesToIpAddress(address)
+                        : HexFormat.of().formatHex(Arrays.copyOf(address, NETWORK_BYTES)) + "/64");
     }
 
     boolean isSubject() {
         return text.startsWith(SUBJECT);
-    }
-
-    private static ClientKey ofAddress(String address) {
-        byte[] bytes = TrustedProxies.bytes(address);
-        if (bytes == null) {
-            return new ClientKey(address);
-        }
-        if (bytes.length <= NETWORK_BYTES) {
-            return new ClientKey(NetUtil.bytesToIpAddress(bytes));
-        }
-        return new ClientKey(HexFormat.of().formatHex(Arrays.copyOf(bytes, NETWORK_BYTES)) + "/64");
     }
 }

@@ -1,4 +1,4 @@
-package dev.carabiner.internal.keyed;
+package dev.carabiner.internal.entities.messaging;
 
 /** The keyed addresses at which a host listens. */
 final class EntityAddresses {

@@ -1,4 +1,4 @@
-package dev.carabiner.internal.gateway;
+package dev.carabiner.internal.gateway.limits;
 
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLongArray;

@@ -1,8 +1,9 @@
-package dev.carabiner.internal.keyed;
+package dev.carabiner.internal.entities.messaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.carabiner.internal.keyed.ByteBudget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;

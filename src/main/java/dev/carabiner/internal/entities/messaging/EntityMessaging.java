@@ -1,4 +1,4 @@
-package dev.carabiner.internal.keyed;
+package dev.carabiner.internal.entities.messaging;
 
 import dev.carabiner.Entities;
 import dev.carabiner.Entity;
@@ -16,6 +16,13 @@ import dev.carabiner.internal.entities.EntitySender;
 import dev.carabiner.internal.entities.InstanceScope;
 import dev.carabiner.internal.entities.Openings;
 import dev.carabiner.internal.entities.Step;
+import dev.carabiner.internal.keyed.KeyedContent;
+import dev.carabiner.internal.keyed.KeyedDelivery;
+import dev.carabiner.internal.keyed.KeyedMember;
+import dev.carabiner.internal.keyed.KeyedMessaging;
+import dev.carabiner.internal.keyed.KeyedRefusals;
+import dev.carabiner.internal.keyed.KeyedRequest;
+import dev.carabiner.internal.keyed.OrderedSender;
 import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.protocol.EntityArgs;
 import dev.carabiner.internal.vertx.ContextTimers;
@@ -203,8 +210,8 @@ public final class EntityMessaging implements Entities {
 
     @Override
     public Future<Void> close() {
-        return hosting.map(
-                        here -> here.closeFor(messaging.currentStep().filter(here.host()::runs), messaging.promise()))
+        return hosting.map(here -> here.closeFor(
+                        StepContexts.current(messaging.vertx()).filter(here.host()::runs), messaging.promise()))
                 .orElseGet(Future::succeededFuture);
     }
 
@@ -223,7 +230,7 @@ public final class EntityMessaging implements Entities {
     }
 
     private Future<Message<Object>> submit(KeyedRequest request) {
-        Optional<Step> step = messaging.currentStep();
+        Optional<Step> step = StepContexts.current(messaging.vertx());
         return messaging.submit(request, translate, (context, traced, response) -> senderOf(context)
                 .submit(new Outgoing(context, traced, step, response), options.maxWaiting()));
     }

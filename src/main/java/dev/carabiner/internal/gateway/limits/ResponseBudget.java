@@ -1,4 +1,4 @@
-package dev.carabiner.internal.gateway;
+package dev.carabiner.internal.gateway.limits;
 
 import dev.carabiner.internal.base.timing.WarningRate;
 import java.lang.System.Logger;
@@ -23,21 +23,21 @@ public final class ResponseBudget {
 
     private final long limitBytes;
     private final LongSupplier clock;
-    private final GatewayObserver observer;
+    private final Runnable onSlowReaderClosed;
     private final WarningRate warnings;
     private final AtomicLong usedBytes = new AtomicLong();
     private final Set<UnsentBytes> readers = ConcurrentHashMap.newKeySet();
 
     /** Returns a budget of an eighth of the heap. */
-    public static ResponseBudget ofHeap(GatewayObserver observer) {
-        return new ResponseBudget(Runtime.getRuntime().maxMemory() / 8, System::nanoTime, observer);
+    public static ResponseBudget ofHeap(Runnable onSlowReaderClosed) {
+        return new ResponseBudget(Runtime.getRuntime().maxMemory() / 8, System::nanoTime, onSlowReaderClosed);
     }
 
     /** @param clock returns monotonic nanoseconds */
-    public ResponseBudget(long limitBytes, LongSupplier clock, GatewayObserver observer) {
+    public ResponseBudget(long limitBytes, LongSupplier clock, Runnable onSlowReaderClosed) {
         this.limitBytes = limitBytes;
         this.clock = clock;
-        this.observer = observer;
+        this.onSlowReaderClosed = onSlowReaderClosed;
         this.warnings = new WarningRate(clock.getAsLong());
     }
 
@@ -104,7 +104,7 @@ public final class ResponseBudget {
     }
 
     private void report(long nowNanos) {
-        observer.slowReaderClosed();
+        onSlowReaderClosed.run();
         if (warnings.isDue(nowNanos)) {
             LOG.log(
                     Level.WARNING,

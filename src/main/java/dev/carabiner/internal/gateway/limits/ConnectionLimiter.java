@@ -1,4 +1,4 @@
-package dev.carabiner.internal.gateway;
+package dev.carabiner.internal.gateway.limits;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;

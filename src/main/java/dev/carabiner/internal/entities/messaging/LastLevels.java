@@ -1,7 +1,8 @@
-package dev.carabiner.internal.keyed;
+package dev.carabiner.internal.entities.messaging;
 
 import dev.carabiner.internal.entities.EntityObserver;
 import dev.carabiner.internal.entities.Step;
+import dev.carabiner.internal.keyed.KeyedDelivery;
 import io.vertx.core.eventbus.DeliveryOptions;
 
 /** Keeps the last levels of a host, so that it can answer a {@link HostSurvey} even while it is busy. */

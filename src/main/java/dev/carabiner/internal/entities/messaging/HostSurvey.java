@@ -1,7 +1,9 @@
-package dev.carabiner.internal.keyed;
+package dev.carabiner.internal.entities.messaging;
 
 import dev.carabiner.Member;
 import dev.carabiner.internal.entities.EntityObserver;
+import dev.carabiner.internal.keyed.KeyedMember;
+import dev.carabiner.internal.keyed.KeyedRequest;
 import dev.carabiner.internal.protocol.BadRequests;
 import dev.carabiner.internal.protocol.EntityArgs;
 import io.vertx.core.Context;

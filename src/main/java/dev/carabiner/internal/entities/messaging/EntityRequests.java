@@ -1,9 +1,10 @@
-package dev.carabiner.internal.keyed;
+package dev.carabiner.internal.entities.messaging;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.base.text.OwnJson;
 import dev.carabiner.internal.entities.EntityFailures;
+import dev.carabiner.internal.keyed.KeyedMessaging;
 import dev.carabiner.internal.protocol.BadRequests;
 import dev.carabiner.internal.protocol.EntityArgs;
 import dev.carabiner.internal.vertx.CallerPromise;

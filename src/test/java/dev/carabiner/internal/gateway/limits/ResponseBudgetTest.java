@@ -1,4 +1,4 @@
-package dev.carabiner.internal.gateway;
+package dev.carabiner.internal.gateway.limits;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -17,7 +17,7 @@ class ResponseBudgetTest {
 
     private final List<String> closed = new ArrayList<>();
     private long nowNanos = Long.MAX_VALUE - 2; // The clock wraps during each test.
-    private final ResponseBudget budget = new ResponseBudget(LIMIT, () -> nowNanos++, GatewayObserver.NONE);
+    private final ResponseBudget budget = new ResponseBudget(LIMIT, () -> nowNanos++, () -> {});
 
     @Test
     void queued_withinTheBudget_closesNobody() {
@@ -123,7 +123,7 @@ class ResponseBudgetTest {
     @Test
     void usedBytes_afterManyThreads_isZero() {
         AtomicInteger evicted = new AtomicInteger();
-        ResponseBudget shared = new ResponseBudget(LIMIT, System::nanoTime, GatewayObserver.NONE);
+        ResponseBudget shared = new ResponseBudget(LIMIT, System::nanoTime, () -> {});
 
         IntStream.range(0, 2000).parallel().forEach(round -> {
             List<UnsentBytes> readers = IntStream.range(0, 10)

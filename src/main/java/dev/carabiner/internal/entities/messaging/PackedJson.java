@@ -1,4 +1,4 @@
-package dev.carabiner.internal.keyed;
+package dev.carabiner.internal.entities.messaging;
 
 import dev.carabiner.internal.base.binary.BinaryReader;
 import dev.carabiner.internal.base.binary.BinaryWriter;

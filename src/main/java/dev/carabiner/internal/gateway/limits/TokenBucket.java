@@ -1,4 +1,4 @@
-package dev.carabiner.internal.gateway;
+package dev.carabiner.internal.gateway.limits;
 
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;

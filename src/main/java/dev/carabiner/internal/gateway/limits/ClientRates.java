@@ -1,4 +1,4 @@
-package dev.carabiner.internal.gateway;
+package dev.carabiner.internal.gateway.limits;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
@@ -93,7 +93,7 @@ public final class ClientRates {
     }
 
     /** Counts the handshake of a known caller, and fails as {@link #take} does. */
-    void takeLogin(ClientKey client, long nowNanos) {
+    public void takeLogin(ClientKey client, long nowNanos) {
         if (perSecond.isPresent()) {
             TokenBucket bucket = bucketsOf(client, nowNanos).logins;
             requireNow(bucket, bucket.take(nowNanos));
@@ -106,7 +106,7 @@ public final class ClientRates {
      *
      * @throws OperationFailure {@code too_many}
      */
-    void requireRoom(ClientKey client, long nowNanos) {
+    public void requireRoom(ClientKey client, long nowNanos) {
         Buckets known = buckets.get(client);
         if (known != null) {
             requireNow(known.requests, known.requests.due(nowNanos));
