@@ -1,7 +1,6 @@
 package dev.carabiner;
 
 import dev.carabiner.cluster.TestCluster;
-import dev.carabiner.internal.cli.ChildProcess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,14 +3,14 @@ package dev.carabiner.artifacts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.BlockingLease;
+import dev.carabiner.ChildProcess;
+import dev.carabiner.DurableNodes;
 import dev.carabiner.HttpMember;
+import dev.carabiner.InitCluster;
 import dev.carabiner.LockOptions;
 import dev.carabiner.TestJvm;
 import dev.carabiner.client.BlockingClient;
 import dev.carabiner.cluster.TestCluster;
-import dev.carabiner.internal.cli.ChildProcess;
-import dev.carabiner.internal.cli.DurableNodes;
-import dev.carabiner.internal.cli.InitCluster;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

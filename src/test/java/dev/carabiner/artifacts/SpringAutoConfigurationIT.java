@@ -3,7 +3,7 @@ package dev.carabiner.artifacts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.ConsumerProcess;
-import dev.carabiner.internal.cli.InitCluster;
+import dev.carabiner.InitCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -3,8 +3,8 @@ package dev.carabiner.build;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import dev.carabiner.ChildProcess;
 import dev.carabiner.TestJvm;
-import dev.carabiner.internal.cli.ChildProcess;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Semaphore;

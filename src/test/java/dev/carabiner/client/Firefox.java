@@ -3,10 +3,10 @@ package dev.carabiner.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import dev.carabiner.ChildProcess;
 import dev.carabiner.TestJvm;
 import dev.carabiner.build.Programs;
 import dev.carabiner.cluster.TestCluster;
-import dev.carabiner.internal.cli.ChildProcess;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.WebSocket;
 import io.vertx.core.http.WebSocketClient;

@@ -3,12 +3,12 @@ package dev.carabiner.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.Carabiner;
+import dev.carabiner.ChildProcess;
 import dev.carabiner.Lease;
 import dev.carabiner.LockOptions;
 import dev.carabiner.Standstill;
 import dev.carabiner.ThreeMembers;
 import dev.carabiner.cluster.TestCluster;
-import dev.carabiner.internal.cli.ChildProcess;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;

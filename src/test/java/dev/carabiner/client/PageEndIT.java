@@ -2,9 +2,9 @@ package dev.carabiner.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.InitCluster;
 import dev.carabiner.ThreeMembers;
 import dev.carabiner.cluster.TestCluster;
-import dev.carabiner.internal.cli.InitCluster;
 import dev.carabiner.internal.gateway.Await;
 import dev.carabiner.internal.gateway.RawPeer;
 import dev.carabiner.internal.gateway.http.Browser;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.carabiner.BlockingLease;
+import dev.carabiner.InitCluster;
 import dev.carabiner.LockOptions;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.internal.access.NewToken;
-import dev.carabiner.internal.cli.InitCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

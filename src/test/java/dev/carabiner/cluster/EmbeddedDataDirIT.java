@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.carabiner.Carabiner;
+import dev.carabiner.ChildProcess;
 import dev.carabiner.HttpMember;
 import dev.carabiner.LogLines;
 import dev.carabiner.StandingLease;
 import dev.carabiner.TestJvm;
 import dev.carabiner.config.CarabinerOptions;
-import dev.carabiner.internal.cli.ChildProcess;
 import dev.carabiner.internal.consensus.host.DataDirectory;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

@@ -2,9 +2,9 @@ package dev.carabiner.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.ChildProcess;
 import dev.carabiner.Platform;
 import dev.carabiner.config.Manifest;
-import dev.carabiner.internal.cli.ChildProcess;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

@@ -28,9 +28,9 @@ public record Bank(Pool db, int generation) {
 
     public record Transfer(UUID id, int amount, String to) implements Command {}
 
-    static final EntityType<Command, Long> ACCOUNTS =
+    public static final EntityType<Command, Long> ACCOUNTS =
             EntityType.of("accounts", Command.class, Long.class).openToClients(Command.class);
-    static final String TABLES = """
+    public static final String TABLES = """
         CREATE TABLE account (id text PRIMARY KEY, balance int8, generation int, token int8, version int8);
         CREATE TABLE ledger (message uuid, account text, change int8, repeats int DEFAULT 0,
         payee text, credit uuid DEFAULT gen_random_uuid(), PRIMARY KEY (message, account));

@@ -4,6 +4,7 @@ import static dev.carabiner.cluster.TestCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.carabiner.ChildProcess;
 import dev.carabiner.EntityOptions;
 import dev.carabiner.EntityTester;
 import dev.carabiner.SharedMembers;
@@ -11,7 +12,6 @@ import dev.carabiner.TestJvm;
 import dev.carabiner.ThreeMembers;
 import dev.carabiner.TypedEntities;
 import dev.carabiner.cluster.TestCluster;
-import dev.carabiner.internal.cli.ChildProcess;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

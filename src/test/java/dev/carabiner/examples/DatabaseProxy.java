@@ -13,14 +13,14 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** Passes connections on to a database on loopback, and cuts them at the worst moments. */
-final class DatabaseProxy {
+public final class DatabaseProxy {
     private final NetServer server;
     private final AtomicBoolean losesNextAnswer = new AtomicBoolean();
     private final AtomicReference<@Nullable Delay> nextDelay = new AtomicReference<>();
 
     private record Delay(Future<Void> until, Promise<Void> answered) {}
 
-    DatabaseProxy(Vertx vertx, int databasePort) {
+    public DatabaseProxy(Vertx vertx, int databasePort) {
         NetClient client = vertx.createNetClient();
         this.server = await(vertx.createNetServer()
                 .connectHandler(application -> {
@@ -30,12 +30,12 @@ final class DatabaseProxy {
                 .listen(0, "127.0.0.1"));
     }
 
-    int port() {
+    public int port() {
         return server.actualPort();
     }
 
     /** The database carries out the next request, and its connection is cut before the answer. */
-    void loseNextAnswer() {
+    public void loseNextAnswer() {
         losesNextAnswer.set(true);
     }
 

@@ -2,10 +2,10 @@ package dev.carabiner.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.ChildProcess;
 import dev.carabiner.Platform;
 import dev.carabiner.build.Programs;
 import dev.carabiner.cluster.TestCluster;
-import dev.carabiner.internal.cli.ChildProcess;
 import io.vertx.core.Vertx;
 import io.vertx.sqlclient.Pool;
 import io.vertx.sqlclient.PoolOptions;

@@ -5,6 +5,7 @@ import static dev.carabiner.cluster.TestCluster.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.BlockingLease;
+import dev.carabiner.ChildProcess;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.HttpMember;
 import dev.carabiner.Lease;
@@ -16,7 +17,6 @@ import dev.carabiner.ReleasedJar;
 import dev.carabiner.client.BlockingClient;
 import dev.carabiner.client.CarabinerClient;
 import dev.carabiner.cluster.TestCluster;
-import dev.carabiner.internal.cli.ChildProcess;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;

@@ -5,6 +5,7 @@ import static dev.carabiner.cluster.TestCluster.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.Carabiner;
+import dev.carabiner.ChildProcess;
 import dev.carabiner.Entities;
 import dev.carabiner.Partitions;
 import dev.carabiner.ReleasedJar;
@@ -12,7 +13,6 @@ import dev.carabiner.TestJvm;
 import dev.carabiner.client.JavaScript;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.config.CarabinerOptions;
-import dev.carabiner.internal.cli.ChildProcess;
 import io.vertx.core.Future;
 import io.vertx.core.VertxOptions;
 import java.io.File;

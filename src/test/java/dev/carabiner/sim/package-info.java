@@ -12,6 +12,9 @@
  * own faults. {@link dev.carabiner.sim.SimDirectories} gives each host a
  * {@link dev.carabiner.sim.SimDisk}, from which its next member starts. In a
  * {@link dev.carabiner.sim.SimGroup}, the members keep the registers by the real consensus.
+ *
+ * <p>The simulations of the lock service are in {@code service}, and those of the consensus alone in
+ * {@code consensus}.
  */
 @NullMarked
 package dev.carabiner.sim;

@@ -153,7 +153,7 @@ public final class Consensus {
     }
 
     /** Sends an operation to the leader, and retries it while it is refused. */
-    Future<OperationResult> call(Operation operation) {
+    public Future<OperationResult> call(Operation operation) {
         return operations.begin(operation);
     }
 
@@ -230,7 +230,7 @@ public final class Consensus {
         return seat.map(ownSeat -> ownSeat.registers().largestBytes()).orElse(0L);
     }
 
-    boolean hasSeat() {
+    public boolean hasSeat() {
         return seat.isPresent();
     }
 

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.carabiner.Carabiner;
+import dev.carabiner.ChildProcess;
 import dev.carabiner.TestClient;
 import dev.carabiner.ThreeMembers;
 import dev.carabiner.cluster.CarabinerClusterManager;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.config.CarabinerOptions;
-import dev.carabiner.internal.cli.ChildProcess;
 import dev.carabiner.internal.hazelcast.ClusterMember;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;

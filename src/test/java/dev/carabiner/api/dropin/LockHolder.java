@@ -1,8 +1,8 @@
 package dev.carabiner.api.dropin;
 
+import dev.carabiner.ChildProcess;
 import dev.carabiner.TestJvm;
 import dev.carabiner.cluster.CarabinerClusterManager;
-import dev.carabiner.internal.cli.ChildProcess;
 import io.vertx.core.Vertx;
 import java.io.File;
 import java.nio.file.Files;

@@ -5,6 +5,7 @@ import static dev.carabiner.cluster.TestCluster.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.carabiner.ChildProcess;
 import dev.carabiner.EntityOptions;
 import dev.carabiner.EntityType;
 import dev.carabiner.KeyedException.Reason;
@@ -17,7 +18,6 @@ import dev.carabiner.client.BlockingClient;
 import dev.carabiner.client.CarabinerClient;
 import dev.carabiner.client.ClientOptions;
 import dev.carabiner.cluster.TestCluster;
-import dev.carabiner.internal.cli.ChildProcess;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.eventbus.DeliveryOptions;

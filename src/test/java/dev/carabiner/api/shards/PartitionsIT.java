@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.carabiner.BlockingLease;
 import dev.carabiner.BlockingPartitionHandler;
+import dev.carabiner.ChildProcess;
 import dev.carabiner.Lease;
 import dev.carabiner.LockOperator;
 import dev.carabiner.Locks;
@@ -25,7 +26,6 @@ import dev.carabiner.client.BlockingClient;
 import dev.carabiner.client.CarabinerClient;
 import dev.carabiner.client.JavaScript;
 import dev.carabiner.cluster.TestCluster;
-import dev.carabiner.internal.cli.ChildProcess;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -4,11 +4,11 @@ import static dev.carabiner.cluster.TestCluster.await;
 import static dev.carabiner.cluster.TestCluster.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.DurableNodes;
 import dev.carabiner.LockOptions;
 import dev.carabiner.Platform;
 import dev.carabiner.client.CarabinerClient;
 import dev.carabiner.client.ClientOptions;
-import dev.carabiner.internal.cli.DurableNodes;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClient;

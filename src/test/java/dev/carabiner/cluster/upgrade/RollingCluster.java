@@ -2,6 +2,7 @@ package dev.carabiner.cluster.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.ChildProcess;
 import dev.carabiner.HttpMember;
 import dev.carabiner.Lease;
 import dev.carabiner.LockOptions;
@@ -14,7 +15,6 @@ import dev.carabiner.client.CarabinerClient;
 import dev.carabiner.client.ClientOptions;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.internal.base.binary.Format;
-import dev.carabiner.internal.cli.ChildProcess;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -42,10 +42,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.function.Executable;
 
 /** Member processes on loopback, each of which runs a release or this build. */
-final class RollingCluster implements AutoCloseable {
+public final class RollingCluster implements AutoCloseable {
     static final Duration START_TIMEOUT = Duration.ofMinutes(3);
     /** In place of the jar of a release: the classes of this build. */
-    static final Optional<Path> THIS = Optional.empty();
+    public static final Optional<Path> THIS = Optional.empty();
 
     private static final Duration FORMAT_DELAY = Duration.ofSeconds(5);
     private static final int WORKERS = 3;
@@ -69,36 +69,36 @@ final class RollingCluster implements AutoCloseable {
     private volatile boolean working = true;
 
     /** @param folder takes the data directories and the output of the members */
-    RollingCluster(Vertx vertx, Path folder) {
+    public RollingCluster(Vertx vertx, Path folder) {
         this.vertx = vertx;
         this.folder = folder;
     }
 
-    static Optional<Path> release(ReleasedJar jar) {
+    public static Optional<Path> release(ReleasedJar jar) {
         return Optional.of(jar.path());
     }
 
     /** Members that start from now on run this program instead of {@code node}, with the folder as its argument. */
-    void run(Class<?> other) {
+    public void run(Class<?> other) {
         program = Optional.of(other);
     }
 
     /** Gives these members a data directory, from their next start on. */
-    void giveDirectories(Integer... indexes) {
+    public void giveDirectories(Integer... indexes) {
         durable.addAll(List.of(indexes));
     }
 
     /** Members that start from now on do not switch the cluster to a newer format. */
-    void preventSwitch() {
+    public void preventSwitch() {
         formatDelay = Duration.ofHours(1);
     }
 
-    void allowSwitch() {
+    public void allowSwitch() {
         formatDelay = FORMAT_DELAY;
     }
 
     /** Starts the members, which all vote, and acquires a lease. */
-    StandingLease form(int size, Optional<Path> jar) throws InterruptedException {
+    public StandingLease form(int size, Optional<Path> jar) throws InterruptedException {
         Platform.assumeSignals();
         voters = size;
         for (int i = 0; i < voters; i++) {
@@ -111,19 +111,19 @@ final class RollingCluster implements AutoCloseable {
     }
 
     /** Replaces each member in turn, and asserts before each step that the cluster writes this format. */
-    void roll(Optional<Path> jar, int format) throws InterruptedException {
+    public void roll(Optional<Path> jar, int format) throws InterruptedException {
         for (int i = 0; i < voters; i++) {
             assertThat(format()).isEqualTo(format);
             replace(i, jar);
         }
     }
 
-    void awaitNewestFormat() {
+    public void awaitNewestFormat() {
         TestCluster.awaitUntil("the new format", Duration.ofSeconds(60), () -> format() == Format.NEWEST);
     }
 
     /** Stops each member only after the one before it has exited. */
-    void stopInTurn(Consumer<ChildProcess> stop) throws InterruptedException {
+    public void stopInTurn(Consumer<ChildProcess> stop) throws InterruptedException {
         for (ChildProcess member : members) {
             stop.accept(member);
             int unused = member.awaitExit(START_TIMEOUT);
@@ -169,7 +169,7 @@ final class RollingCluster implements AutoCloseable {
     }
 
     /** Asserts that no request of a client fails during the upgrade, and that its lease and its wait survive. */
-    void whileAClientWorks(Executable upgrade) throws Throwable {
+    public void whileAClientWorks(Executable upgrade) throws Throwable {
         CarabinerClient client =
                 TestCluster.await(CarabinerClient.connect(vertx, ClientOptions.of(url(0), url(1), url(2))));
         LockOptions patient = LockOptions.defaults().waitingFor(Duration.ofMinutes(30));
@@ -199,7 +199,7 @@ final class RollingCluster implements AutoCloseable {
         return start(3, THIS);
     }
 
-    HttpMember member(int i) {
+    public HttpMember member(int i) {
         return new HttpMember(url(i));
     }
 

@@ -4,13 +4,13 @@ import static dev.carabiner.cluster.upgrade.RollingCluster.THIS;
 import static dev.carabiner.cluster.upgrade.RollingCluster.release;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.ChildProcess;
 import dev.carabiner.ReleasedJar;
 import dev.carabiner.StandingLease;
 import dev.carabiner.client.CarabinerClient;
 import dev.carabiner.client.ClientOptions;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.internal.base.binary.Format;
-import dev.carabiner.internal.cli.ChildProcess;
 import dev.carabiner.released.MixedClients;
 import dev.carabiner.released.OutdatedGreeting;
 import io.vertx.core.Vertx;

@@ -2,6 +2,7 @@ package dev.carabiner.internal.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.DurableNodes;
 import dev.carabiner.StandingLease;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.internal.consensus.host.DataDirectory;

@@ -4,6 +4,7 @@ import static dev.carabiner.cluster.TestCluster.await;
 import static dev.carabiner.cluster.TestCluster.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.ChildProcess;
 import dev.carabiner.Platform;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.cluster.TestCluster.Node;

@@ -3,6 +3,7 @@ package dev.carabiner.internal.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import dev.carabiner.ChildProcess;
 import dev.carabiner.HttpMember;
 import dev.carabiner.Platform;
 import dev.carabiner.ReleasedJar;

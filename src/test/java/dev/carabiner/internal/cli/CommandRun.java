@@ -1,5 +1,6 @@
 package dev.carabiner.internal.cli;
 
+import dev.carabiner.ChildProcess;
 import dev.carabiner.internal.cli.terminal.ResultWriter;
 import dev.carabiner.internal.cli.terminal.Terminal;
 import java.io.PrintWriter;

@@ -3,6 +3,7 @@ package dev.carabiner.internal.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.Carabiner;
+import dev.carabiner.ChildProcess;
 import dev.carabiner.Lease;
 import dev.carabiner.LockOptions;
 import dev.carabiner.Platform;

@@ -3,6 +3,7 @@ package dev.carabiner.internal.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.carabiner.ChildProcess;
 import dev.carabiner.TestJvm;
 import dev.carabiner.client.JavaScript;
 import io.vertx.core.json.JsonObject;

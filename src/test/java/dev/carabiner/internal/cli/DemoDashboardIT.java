@@ -2,6 +2,7 @@ package dev.carabiner.internal.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.ChildProcess;
 import dev.carabiner.TestJvm;
 import dev.carabiner.cluster.TestCluster;
 import io.vertx.core.json.JsonArray;

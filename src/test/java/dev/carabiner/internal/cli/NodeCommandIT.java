@@ -4,6 +4,7 @@ import static dev.carabiner.cluster.TestCluster.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.carabiner.ChildProcess;
 import dev.carabiner.TestJvm;
 import java.io.IOException;
 import java.net.BindException;

@@ -3,6 +3,7 @@ package dev.carabiner.internal.cli;
 import static dev.carabiner.cluster.TestCluster.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.ChildProcess;
 import dev.carabiner.cluster.TestCluster;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;

@@ -3,6 +3,8 @@ package dev.carabiner.internal.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.carabiner.ChildProcess;
+import dev.carabiner.DurableNodes;
 import dev.carabiner.HttpMember;
 import dev.carabiner.SlowDisk;
 import dev.carabiner.StandingLease;

@@ -38,7 +38,7 @@ import java.util.stream.Stream;
  * Members that keep registers for three voters, in manual time, on a network that takes
  * a millisecond.
  */
-final class ConsensusTestCluster {
+public final class ConsensusTestCluster {
     private final ManualTime time = new ManualTime();
     private final Map<String, Consensus> members = new LinkedHashMap<>();
     private final Set<String> dead = new HashSet<>();
@@ -186,7 +186,7 @@ final class ConsensusTestCluster {
         return Objects.requireNonNull(members.get(id));
     }
 
-    static Buffer number(long value) {
+    public static Buffer number(long value) {
         return Buffer.buffer().appendLong(value);
     }
 

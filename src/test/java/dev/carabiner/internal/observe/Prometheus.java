@@ -1,7 +1,7 @@
 package dev.carabiner.internal.observe;
 
+import dev.carabiner.ChildProcess;
 import dev.carabiner.cluster.TestCluster;
-import dev.carabiner.internal.cli.ChildProcess;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -19,12 +19,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** A real Prometheus that scrapes ports of loopback every 2 s, and evaluates {@code docker/alerts.yaml}. */
-final class Prometheus implements AutoCloseable {
+public final class Prometheus implements AutoCloseable {
     private final HttpClient http = HttpClient.newHttpClient();
     private final String address = "127.0.0.1:" + TestCluster.freePorts(1).remove();
     private final ChildProcess process;
 
-    Prometheus(Path folder, List<Integer> ports) throws IOException, InterruptedException {
+    public Prometheus(Path folder, List<Integer> ports) throws IOException, InterruptedException {
         List<String> targets = ports.stream().map(port -> "127.0.0.1:" + port).toList();
         JsonObject settings = JsonObject.of(
                 "global", JsonObject.of("scrape_interval", "2s", "evaluation_interval", "2s"),
@@ -43,7 +43,7 @@ final class Prometheus implements AutoCloseable {
     }
 
     /** Returns the present value of each series, by the values of its labels other than the job. */
-    Map<String, Double> query(String expression) {
+    public Map<String, Double> query(String expression) {
         URI uri = URI.create(
                 "http://" + address + "/api/v1/query?query=" + URLEncoder.encode(expression, StandardCharsets.UTF_8));
         JsonObject response =

@@ -1,6 +1,6 @@
 package dev.carabiner.sim.mutants;
 
-import dev.carabiner.internal.consensus.ConsensusRun;
+import dev.carabiner.sim.consensus.ConsensusRun;
 import dev.carabiner.sim.service.SimulationRun;
 import java.util.Map;
 import java.util.Optional;

@@ -2,8 +2,8 @@ package dev.carabiner.internal.cli.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.ChildProcess;
 import dev.carabiner.TestJvm;
-import dev.carabiner.internal.cli.ChildProcess;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.logging.Logger;

@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * @param descriptors how many more file descriptors are open afterwards than before
  * @param heapGrowthMiB how much more heap is in use
  */
-record HostileRun(
+public record HostileRun(
         long seed,
         long attacks,
         long honest,
@@ -37,7 +37,7 @@ record HostileRun(
      * Attacks a gateway on loopback. The attacks depend on the seed alone; their results depend on
      * the machine too.
      */
-    static HostileRun against(int port, Duration duration, long seed) throws Exception {
+    public static HostileRun against(int port, Duration duration, long seed) throws Exception {
         HostileTally tally = new HostileTally();
         for (long warmUp = 0; warmUp < 20; warmUp++) {
             askHonestly(port);

@@ -7,7 +7,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
 
 /** Counts the attacks and their results. */
-final class HostileTally {
+public final class HostileTally {
     private static final int KEPT = 20;
 
     private final Map<String, LongAdder> counts = new ConcurrentSkipListMap<>();
@@ -24,7 +24,7 @@ final class HostileTally {
         }
     }
 
-    List<String> violations() {
+    public List<String> violations() {
         return List.copyOf(violations);
     }
 
