@@ -1,7 +1,7 @@
 package dev.carabiner.client;
 
 import dev.carabiner.internal.ports.Ticker;
-import dev.carabiner.internal.vertx.RereadTls;
+import dev.carabiner.internal.vertx.ReloadingTlsOptions;
 import dev.carabiner.internal.vertx.WebSocketClients;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -24,8 +24,8 @@ final class SocketClients {
     private final Vertx vertx;
     private final Ticker ticker;
     private final ClientOptions options;
-    private final Optional<RereadTls.Trust> trust;
-    private final Optional<RereadTls.Identity> identity;
+    private final Optional<ReloadingTlsOptions.Trust> trust;
+    private final Optional<ReloadingTlsOptions.Identity> identity;
     /** The least recently used comes first. */
     private final Map<String, WebSocketClient> byHost = new LinkedHashMap<>(16, 0.75f, true);
 
@@ -34,8 +34,8 @@ final class SocketClients {
         this.ticker = ticker;
         this.options = options;
         // A copy has the paths of its original, but not the contents of those files.
-        this.trust = options.trust().map(given -> RereadTls.trust(given::copy));
-        this.identity = options.certificate().map(given -> RereadTls.identity(given::copy));
+        this.trust = options.trust().map(given -> ReloadingTlsOptions.trust(given::copy));
+        this.identity = options.certificate().map(given -> ReloadingTlsOptions.identity(given::copy));
     }
 
     /** Creates a socket, whose handshake timeout starts now. */
@@ -43,8 +43,8 @@ final class SocketClients {
         WebSocketClient client = of(address);
         if (address.tls()) {
             ClientSSLOptions tls = new ClientSSLOptions().setHostnameVerificationAlgorithm("HTTPS");
-            trust.map(RereadTls.Trust::uncached).ifPresent(tls::setTrustOptions);
-            identity.map(RereadTls.Identity::uncached).ifPresent(tls::setKeyCertOptions);
+            trust.map(ReloadingTlsOptions.Trust::uncached).ifPresent(tls::setTrustOptions);
+            identity.map(ReloadingTlsOptions.Identity::uncached).ifPresent(tls::setKeyCertOptions);
             var unused = client.updateSSLOptions(tls); // Only stores them, for the next handshake.
         }
         return MemberSocket.begin(client, address, options, ticker, listener);

@@ -4,7 +4,7 @@ import static org.springframework.util.StringUtils.hasText;
 
 import dev.carabiner.client.ClientOptions;
 import dev.carabiner.internal.base.text.CredentialFile;
-import dev.carabiner.internal.vertx.RereadTls;
+import dev.carabiner.internal.vertx.ReloadingTlsOptions;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
 import java.time.Duration;
@@ -135,13 +135,13 @@ record ClientProperties(
         ClientOptions options = plain;
         if (hasText(cacert)) {
             PemProperty authorities = new PemProperty("cacert", cacert);
-            options = options.trusting(
-                    RereadTls.trust(() -> new PemTrustOptions().addCertValue(authorities.readCertificates())));
+            options = options.trusting(ReloadingTlsOptions.trust(
+                    () -> new PemTrustOptions().addCertValue(authorities.readCertificates())));
         }
         if (hasText(cert)) {
             PemProperty own = new PemProperty("cert", cert);
             PemProperty ownKey = new PemProperty("key", hasText(key) ? key : cert);
-            options = options.withCertificate(RereadTls.identity(() ->
+            options = options.withCertificate(ReloadingTlsOptions.identity(() ->
                     new PemKeyCertOptions().addCertValue(own.readCertificates()).addKeyValue(ownKey.readKey())));
         } else if (hasText(key)) {
             throw new IllegalArgumentException(

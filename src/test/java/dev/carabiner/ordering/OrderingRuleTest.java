@@ -64,7 +64,7 @@ final class OrderingRuleTest {
                 named("SendWindow in JavaScript", ClientQueues.inJavaScript("SendWindow")),
                 named("SocketBacklog", SocketQueue.withRate(OptionalInt.empty())),
                 named("SocketBacklog beyond the rate limit", SocketQueue.withRate(OptionalInt.of(1))),
-                named("CallIntake", CongestedQueue.of(MemberQueues::callIntake)),
+                named("RequestPacer", CongestedQueue.of(MemberQueues::requestPacer)),
                 named("AcquireBacklog", CongestedQueue.of(MemberQueues::acquireBacklog)),
                 named("UnsentCalls", CongestedQueue.of(RouterQueue::drain)),
                 named("LaneInbox", CongestedQueue.of(InboxQueues::inbox)),

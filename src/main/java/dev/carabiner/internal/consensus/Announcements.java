@@ -1,7 +1,7 @@
 package dev.carabiner.internal.consensus;
 
 import dev.carabiner.internal.consensus.group.Departure;
-import dev.carabiner.internal.consensus.group.Resumption;
+import dev.carabiner.internal.consensus.group.OutageRecovery;
 import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.packets.PacketCodec;
 import dev.carabiner.internal.consensus.seat.Seat;
@@ -23,7 +23,7 @@ record Announcements(
         GenerationTracker generations,
         OtherMembers others,
         Departure departure,
-        Resumption resumption) {
+        OutageRecovery recovery) {
 
     /** Sends an announcement, if this member knows a generation. */
     void send(Optional<Seat> seat, Optional<String> leader, long nowNanos) {
@@ -31,7 +31,7 @@ record Announcements(
             Packet.Announcement announcement = new Packet.Announcement(
                     present,
                     generations.hasCommitted()
-                            && !resumption.isInProgress()
+                            && !recovery.isInProgress()
                             && seat.filter(ownSeat -> ownSeat.isLeader() && !ownSeat.isConfirmedLeader())
                                     .isEmpty(),
                     leader.orElse(""),

@@ -12,9 +12,9 @@ import dev.carabiner.internal.consensus.group.ForwardedCalls;
 import dev.carabiner.internal.consensus.group.GenerationPolicy;
 import dev.carabiner.internal.consensus.group.Joining;
 import dev.carabiner.internal.consensus.group.LeaderDuties;
+import dev.carabiner.internal.consensus.group.OutageRecovery;
 import dev.carabiner.internal.consensus.group.QuorumLossPolicy;
 import dev.carabiner.internal.consensus.group.RestartCheck;
-import dev.carabiner.internal.consensus.group.Resumption;
 import dev.carabiner.internal.consensus.group.RivalCheck;
 import dev.carabiner.internal.consensus.group.StateTransfer;
 import dev.carabiner.internal.consensus.leader.Contenders;
@@ -82,7 +82,7 @@ public final class Consensus {
     private final Departure departure;
     private final Storage storage;
     private final RestartCheck restart;
-    private final Resumption resumption;
+    private final OutageRecovery recovery;
     private final ForkCheck forks;
     private final ForwardedCalls forwarded;
     private final Announcements announcements;
@@ -136,16 +136,16 @@ public final class Consensus {
                 self, plan, others, new AbsentVoters(plan, others), operations, leaderChanges, this::send);
         this.transfer = new StateTransfer(generations, environment, this::send);
         this.floor = new TokenFloor(operations, environment.tokens(), environment.ticker());
-        this.resumption = new Resumption(plan, environment, floor);
-        this.forwarded = new ForwardedCalls(duties, rival, resumption, this::send);
+        this.recovery = new OutageRecovery(plan, environment, floor);
+        this.forwarded = new ForwardedCalls(duties, rival, recovery, this::send);
         VotingStatus votingStatus = votes ? VotingStatus.ELIGIBLE : VotingStatus.NON_VOTING;
         this.departure = new Departure(self, votingStatus, generations, operations, counters, others, storage);
         if (!plan.strict()) {
             departure.giveUpSeat();
         }
         this.restart = new RestartCheck(self, others, this::send, generation().isPresent(), now());
-        this.forks = new ForkCheck(self, environment, generations, floor, restart, resumption);
-        this.announcements = new Announcements(self, bus, peers, generations, others, departure, resumption);
+        this.forks = new ForkCheck(self, environment, generations, floor, restart, recovery);
+        this.announcements = new Announcements(self, bus, peers, generations, others, departure, recovery);
         this.statusReader = new StatusReader(self, plan, peers, generations, others, contenders, joining);
         generation().ifPresent(this::enterGeneration);
         bus.onClosed(this::onDisconnected);
@@ -305,7 +305,7 @@ public final class Consensus {
             others.survivors().onQuorumLost(from, lost, now());
         } else if (packet instanceof Packet.Restarted) {
             restart.onRestarted(from, seat, generation());
-            resumption.onRestarted(from);
+            recovery.onRestarted(from);
         } else if (packet instanceof Packet.LogEnd end) {
             restart.onLogEnd(from, end, now());
         } else if (packet instanceof Packet.Ping ping) {
@@ -367,7 +367,7 @@ public final class Consensus {
 
     private void endSeat() {
         seat.ifPresent(Seat::end);
-        resumption.onSeatEnded();
+        recovery.onSeatEnded();
         seat = Optional.empty();
         announcedLeader = Optional.empty();
     }
@@ -392,7 +392,7 @@ public final class Consensus {
             policy.onOtherGeneration(from, announcement, seat, now);
             return;
         }
-        resumption.onAnnouncement(from, announcement);
+        recovery.onAnnouncement(from, announcement);
         boolean unused = generations.onAnnounced(announced, announcement.committed());
         boolean fromVoter = announced.voters().contains(from);
         if (announcement.leader().isEmpty()) {
@@ -416,7 +416,7 @@ public final class Consensus {
         Optional<Generation> generation = generation();
         if (to.isEmpty()
                 || generation.isEmpty()
-                || resumption.refuses(operation)
+                || recovery.refuses(operation)
                 || (floor.isDueIn(generation.get()) && !operation.isInternal())) {
             return Optional.empty();
         }
@@ -455,7 +455,7 @@ public final class Consensus {
                 .filter(stored -> seat.isEmpty() && generations.isPresent(stored.generation()))
                 .ifPresent(stored -> takeSeat(stored, ""));
         seat.ifPresent(ownSeat -> restart.tick(ownSeat, now));
-        seat.ifPresent(resumption::tick);
+        seat.ifPresent(recovery::tick);
         List<String> voters = generation().stream().flatMap(Generation::members).toList();
         // A stall of this member does not count as time without a leader.
         leaderSeenNanos += Math.min(others.tick(voters, now), now - leaderSeenNanos);
@@ -676,7 +676,7 @@ public final class Consensus {
             LOG.log(Level.DEBUG, "registers: this member leads {0}", generation);
             duties.onElected(now());
             restart.confirm();
-            seatIn(generation.group(), generation.number()).ifPresent(resumption::onElected);
+            seatIn(generation.group(), generation.number()).ifPresent(recovery::onElected);
             announce();
             operations.retry();
         }
@@ -684,7 +684,7 @@ public final class Consensus {
         @Override
         public void onSealed(Operation.Seal seal, Registers registers) {
             restart.confirm();
-            seat.ifPresent(ownSeat -> resumption.onSealed(ownSeat, seal));
+            seat.ifPresent(ownSeat -> recovery.onSealed(ownSeat, seal));
             if (seal.voters().isEmpty()) {
                 joining.onGroupHeardOf();
                 transitions.abandonGroup("another group of this cluster is older");

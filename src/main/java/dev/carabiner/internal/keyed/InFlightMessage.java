@@ -11,9 +11,9 @@ final class InFlightMessage<R> {
 
     /** The member that the message was sent to; empty while the message waits. */
     String target = "";
-    /** The stream of its key, if the lane keeps one for that key. */
+    /** The backlog of its key, if the lane keeps one for that key. */
     @Nullable
-    KeyedStream<R> stream;
+    KeyBacklog<R> backlog;
 
     boolean settled;
 

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * whether the message was delivered.
  *
  * <p>While the ring does not change, no message has to wait, so one list holds all messages under
- * way. The lane sorts them by key, into one {@link KeyedStream} a key, only when the ring changes
+ * way. The lane sorts them by key, into one {@link KeyBacklog} a key, only when the ring changes
  * or a caller asks about a key: sorting every message would cost some 2 % of a request.
  *
  * @param <R> the type of a response
@@ -40,10 +40,10 @@ public final class OrderedSender<R> {
     private final Limits limits;
 
     // Owned by the context of the lane.
-    /** Messages sent by the ring of {@link #unsortedVersion}, whose keys have no stream. */
+    /** Messages sent by the ring of {@link #unsortedVersion}, whose keys have no backlog. */
     private final InFlightMessages<R> unsorted = new InFlightMessages<>();
 
-    private final Map<KeyedStream.Id, KeyedStream<R>> streams = new HashMap<>();
+    private final Map<KeyBacklog.Id, KeyBacklog<R>> backlogs = new HashMap<>();
     private long unsortedVersion;
     private int inFlight;
     private int waiting;
@@ -101,7 +101,7 @@ public final class OrderedSender<R> {
             return false;
         }
         sort();
-        return streams.containsKey(new KeyedStream.Id(address, key));
+        return backlogs.containsKey(new KeyBacklog.Id(address, key));
     }
 
     /** Returns the number of messages that are not settled. */
@@ -144,18 +144,18 @@ public final class OrderedSender<R> {
             unsortedVersion = routes.version();
         }
         InFlightMessage<R> call = new InFlightMessage<>(request, response);
-        KeyedStream<R> stream =
-                streams.isEmpty() ? null : streams.get(new KeyedStream.Id(request.address(), request.key()));
-        if (stream == null) {
+        KeyBacklog<R> backlog =
+                backlogs.isEmpty() ? null : backlogs.get(new KeyBacklog.Id(request.address(), request.key()));
+        if (backlog == null) {
             unsorted.add(call);
             dispatch(call, owner.get(), routes, request.timeoutMillis());
-        } else if (!stream.hasWaiting() && stream.target.equals(owner.get())) {
-            stream.add(call);
+        } else if (!backlog.hasWaiting() && backlog.target.equals(owner.get())) {
+            backlog.add(call);
             dispatch(call, owner.get(), routes, request.timeoutMillis());
         } else if (waiting >= limits.waiting()) {
             refuse(response, full("queued behind earlier ones with the same key", waiting, routes));
         } else {
-            enqueue(stream, call);
+            enqueue(backlog, call);
         }
     }
 
@@ -164,11 +164,11 @@ public final class OrderedSender<R> {
         response.fail(why);
     }
 
-    /** Moves the unsorted messages into the streams of their keys. */
+    /** Moves the unsorted messages into the backlogs of their keys. */
     private void sort() {
         for (InFlightMessage<R> call : unsorted.removeAll()) {
-            KeyedStream.Id id = new KeyedStream.Id(call.request.address(), call.request.key());
-            streams.computeIfAbsent(id, fresh -> new KeyedStream<>(fresh, call.target))
+            KeyBacklog.Id id = new KeyBacklog.Id(call.request.address(), call.request.key());
+            backlogs.computeIfAbsent(id, fresh -> new KeyBacklog<>(fresh, call.target))
                     .add(call);
         }
     }
@@ -182,16 +182,16 @@ public final class OrderedSender<R> {
         }
     }
 
-    private void enqueue(KeyedStream<R> stream, InFlightMessage<R> call) {
+    private void enqueue(KeyBacklog<R> backlog, InFlightMessage<R> call) {
         Duration timeout = Duration.ofMillis(call.request.timeoutMillis());
         waiting++;
         call.deadlineNanos = ports.ticker().nanoTime() + timeout.toNanos();
-        stream.park(call);
-        call.timer = ports.timers().after(timeout, () -> expire(stream, call));
+        backlog.park(call);
+        call.timer = ports.timers().after(timeout, () -> expire(backlog, call));
     }
 
-    private void expire(KeyedStream<R> stream, InFlightMessage<R> call) {
-        if (stream.unpark(call)) {
+    private void expire(KeyBacklog<R> backlog, InFlightMessage<R> call) {
+        if (backlog.unpark(call)) {
             waiting--;
             count(-1);
             call.settled = true;
@@ -226,15 +226,15 @@ public final class OrderedSender<R> {
             return; // The response came after the message was given up.
         }
         call.settled = true;
-        KeyedStream<R> stream = call.stream;
-        if (stream == null) {
+        KeyBacklog<R> backlog = call.backlog;
+        if (backlog == null) {
             unsorted.remove(call);
         } else {
-            stream.sent.remove(call);
+            backlog.sent.remove(call);
         }
         count(-1);
-        if (stream != null && stream.sent.isEmpty() && !stream.flushing) {
-            flush(stream);
+        if (backlog != null && backlog.sent.isEmpty() && !backlog.flushing) {
+            flush(backlog);
         }
         call.response.complete(reply, failure);
     }
@@ -243,17 +243,17 @@ public final class OrderedSender<R> {
      * Sends the messages that waited to the present owner of their key. Uses a loop, because a
      * message may be refused while it is being sent.
      */
-    private void flush(KeyedStream<R> stream) {
-        stream.flushing = true;
+    private void flush(KeyBacklog<R> backlog) {
+        backlog.flushing = true;
         List<Runnable> refusals = new ArrayList<>();
-        while (stream.hasWaiting()) {
-            InFlightMessage<R> head = stream.head();
+        while (backlog.hasWaiting()) {
+            InFlightMessage<R> head = backlog.head();
             KeyedRoutes routes = ports.routes().get();
             Optional<String> owner = routes.owner(head.request.key());
-            if (owner.isPresent() && !stream.sent.isEmpty() && !stream.target.equals(owner.get())) {
+            if (owner.isPresent() && !backlog.sent.isEmpty() && !backlog.target.equals(owner.get())) {
                 break;
             }
-            stream.dropHead();
+            backlog.dropHead();
             waiting--;
             if (head.timer != null) {
                 head.timer.cancel();
@@ -263,15 +263,15 @@ public final class OrderedSender<R> {
                 count(-1);
                 refusals.add(() -> head.response.fail(noOwner(head.request, routes)));
             } else {
-                stream.target = owner.get();
-                stream.add(head);
+                backlog.target = owner.get();
+                backlog.add(head);
                 long leftNanos = head.deadlineNanos - ports.ticker().nanoTime();
                 dispatch(head, owner.get(), routes, Math.max(1, leftNanos / 1_000_000));
             }
         }
-        stream.flushing = false;
-        if (stream.sent.isEmpty()) {
-            streams.remove(stream.id);
+        backlog.flushing = false;
+        if (backlog.sent.isEmpty()) {
+            backlogs.remove(backlog.id);
         }
         refusals.forEach(Runnable::run);
     }
@@ -283,15 +283,15 @@ public final class OrderedSender<R> {
     void ringChanged() {
         KeyedRoutes routes = ports.routes().get();
         sort();
-        for (KeyedStream<R> stream : new ArrayList<>(streams.values())) {
-            String lost = stream.target;
+        for (KeyBacklog<R> backlog : new ArrayList<>(backlogs.values())) {
+            String lost = backlog.target;
             if (routes.knows(lost)) {
                 continue;
             }
-            LOG.log(System.Logger.Level.DEBUG, "member {0} is gone with messages of {1}", lost, stream.id);
+            LOG.log(System.Logger.Level.DEBUG, "member {0} is gone with messages of {1}", lost, backlog.id);
             OperationFailure unknown = KeyedRefusals.unknown(
                     "member " + lost + " is gone; it may or may not have received the message", routes.version());
-            stream.sent.all().forEach(call -> settle(call, null, unknown));
+            backlog.sent.all().forEach(call -> settle(call, null, unknown));
         }
     }
 

@@ -90,14 +90,14 @@ final class Shapes {
                 throw refusal(where, leaf, "a record, as a case of " + type.getSimpleName());
             }
             if (Arrays.stream(leaf.getRecordComponents())
-                    .anyMatch(component -> component.getName().equals(SealedShape.TYPE))) {
+                    .anyMatch(component -> component.getName().equals(SealedInterfaceShape.TYPE))) {
                 throw refusal(leaf.getSimpleName() + ".type", leaf, "another name; type names the case in JSON");
             }
             if (cases.put(leaf.getSimpleName(), record(leaf)) != null) {
                 throw refusal(where, leaf, "a simple name that no other case of " + type.getSimpleName() + " has");
             }
         });
-        return new SealedShape(cases);
+        return new SealedInterfaceShape(cases);
     }
 
     private static Stream<Class<?>> leaves(Class<?> type) {

@@ -2,7 +2,7 @@ package dev.carabiner.internal.member;
 
 import dev.carabiner.internal.protocol.LockFailures;
 import dev.carabiner.internal.vertx.Contexts;
-import dev.carabiner.internal.vertx.UnlistedVerticle;
+import dev.carabiner.internal.vertx.HiddenVerticle;
 import dev.carabiner.internal.vertx.Verticles;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 /**
  * Decides when a member leaves. Its verticles are {@link DeferredStopVerticle}s: the first
  * attempt to stop one of them, as Vert.x makes when it closes, starts the whole leave, once, and
- * waits for it. The application cannot make that attempt, for they are {@link UnlistedVerticle}s.
+ * waits for it. The application cannot make that attempt, for they are {@link HiddenVerticle}s.
  *
  * <p>If Vert.x closes while the member is still joining, the join is broken off, and what it has
  * started is removed.
@@ -47,7 +47,7 @@ final class ShutdownSequence {
     private final Promise<Void> joinOver = Promise.promise();
     private final Promise<Void> over = Promise.promise();
 
-    private record Deployed(DeferredStopVerticle verticle, UnlistedVerticle deployment) {
+    private record Deployed(DeferredStopVerticle verticle, HiddenVerticle deployment) {
         Future<Void> remove() {
             return verticle.end().transform(over -> deployment.undeploy()).otherwiseEmpty();
         }
@@ -89,7 +89,7 @@ final class ShutdownSequence {
      */
     Future<DeferredStopVerticle> deploy(VerticleBase verticle) {
         DeferredStopVerticle deferredStop = new DeferredStopVerticle(verticle, own::add, this::depart);
-        return unlessLeaving(UnlistedVerticle.deploy(vertx, deferredStop).map(deployment -> {
+        return unlessLeaving(HiddenVerticle.deploy(vertx, deferredStop).map(deployment -> {
             Deployed deployed = new Deployed(deferredStop, deployment);
             verticles.add(deployed);
             if (clearing) {

@@ -89,7 +89,7 @@ public final class MemberOperations implements Operations {
     private final HotKeyed hotKeys;
     private final EntityRequests entities;
     private final CounterOperations counters;
-    private final CallIntake intake;
+    private final RequestPacer pacer;
 
     public MemberOperations(
             Vertx vertx,
@@ -114,7 +114,7 @@ public final class MemberOperations implements Operations {
         this.hotKeys = hotKeys;
         this.entities = entities;
         this.counters = new CounterOperations(counters);
-        this.intake = new CallIntake(
+        this.pacer = new RequestPacer(
                 locks.timers(), locks::awaitsOwner, locks.coordinator().capacity()::refuse);
     }
 
@@ -143,7 +143,7 @@ public final class MemberOperations implements Operations {
 
     /** Runs a task on the coordination context, after the requests that have arrived so far. */
     void runAfterQueued(Runnable task) {
-        coordination.runOnContext(now -> intake.afterQueued(task));
+        coordination.runOnContext(now -> pacer.afterQueued(task));
     }
 
     Future<JsonObject> call(MemberSession session, RequestId request, String op, JsonObject args) {
@@ -151,7 +151,7 @@ public final class MemberOperations implements Operations {
 
         return response.completedBy(
                 coordination,
-                () -> intake.submit(
+                () -> pacer.submit(
                         op,
                         args,
                         () -> serve(

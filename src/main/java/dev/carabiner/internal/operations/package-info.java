@@ -8,7 +8,7 @@
  * {@code holder.lease}, {@code keyed} and Vert.x.
  *
  * <p>Entry classes: {@link Operations} and {@link Session}, which gateways see. A request goes from
- * its {@link MemberSession} to {@link MemberOperations}, which paces it in the {@link CallIntake},
+ * its {@link MemberSession} to {@link MemberOperations}, which paces it in the {@link RequestPacer},
  * authorizes it and dispatches it. From {@link SessionLeases}, an acquire goes straight to the
  * coordinator, and a renewal or release goes through {@link LockOperations}. Holders in the
  * member's own process need no session: a {@link CoordinatorLink} takes them to

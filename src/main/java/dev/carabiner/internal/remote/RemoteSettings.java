@@ -5,7 +5,7 @@ import dev.carabiner.client.ClientOptions;
 import dev.carabiner.config.RemoteOptions;
 import dev.carabiner.config.TlsIdentity;
 import dev.carabiner.internal.base.text.CredentialFile;
-import dev.carabiner.internal.vertx.RereadTls;
+import dev.carabiner.internal.vertx.ReloadingTlsOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -26,10 +26,10 @@ public record RemoteSettings(ClientOptions client, Optional<CredentialFile> cred
                 options.credential().map(plain::withCredential).orElse(plain);
         ClientOptions trusting = options.readAuthorities().isEmpty()
                 ? authenticated
-                : authenticated.trusting(RereadTls.trust(() -> readTrust(options)));
+                : authenticated.trusting(ReloadingTlsOptions.trust(() -> readTrust(options)));
         ClientOptions complete = options.readIdentity().isEmpty()
                 ? trusting
-                : trusting.withCertificate(RereadTls.identity(() -> readIdentity(options)));
+                : trusting.withCertificate(ReloadingTlsOptions.identity(() -> readIdentity(options)));
         Optional<CredentialFile> file =
                 options.credentialFile().map(path -> new CredentialFile("remote.credentialFile", path.toString()));
         return new RemoteSettings(complete, file, options.prefix());

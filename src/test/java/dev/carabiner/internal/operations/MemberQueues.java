@@ -26,12 +26,12 @@ import java.util.stream.Stream;
 public final class MemberQueues {
     private MemberQueues() {}
 
-    /** The intake is congested by as many calls as it runs in one iteration. */
-    public static List<LeaseOp> callIntake(List<LeaseOp> arrivals) {
+    /** The pacer is congested by as many calls as it runs in one iteration. */
+    public static List<LeaseOp> requestPacer(List<LeaseOp> arrivals) {
         ManualTime time = new ManualTime();
-        CallIntake intake = new CallIntake(time, () -> false, LockFailures::saturated);
+        RequestPacer pacer = new RequestPacer(time, () -> false, LockFailures::saturated);
         List<LeaseOp> left = new ArrayList<>();
-        behind(512, arrivals).forEach(request -> intake.submit(request.op(), request.args(), () -> left.add(request)));
+        behind(512, arrivals).forEach(request -> pacer.submit(request.op(), request.args(), () -> left.add(request)));
         time.passMillis(10);
         return left;
     }

@@ -8,7 +8,7 @@ import java.util.List;
 final class CommitMutants {
     private static final String LANE = "ShardLane";
     private static final String COMMIT = "Commit";
-    private static final String WRITE = "Commit commit = new Commit(context, register, current.bytes(), step.next())";
+    private static final String WRITE = "Commit commit = new Commit(services, register, current.bytes(), step.next())";
     private static final String READ_IS_OURS =
             "if (current.bytes().equals(read.result())) { onVerified(current, step); }";
 
@@ -19,7 +19,7 @@ final class CommitMutants {
                     edit(
                             LANE,
                             WRITE,
-                            "step.replies().forEach(addressed -> context.output().reply(addressed.to(), addressed.reply()));"
+                            "step.replies().forEach(addressed -> services.output().reply(addressed.to(), addressed.reply()));"
                                     + WRITE)),
             Mutant.of(
                     "answer from memory",
@@ -36,22 +36,22 @@ final class CommitMutants {
                     edit(
                             LANE,
                             "verifyByRead(current, step);",
-                            "if (context.now().nanos() - sureNanos < 1_000_000_000L) onVerified(current, step);"
+                            "if (services.now().nanos() - sureNanos < 1_000_000_000L) onVerified(current, step);"
                                     + " else verifyByRead(current, step);"),
                     edit(
                             LANE,
-                            "serving = current; context",
-                            "serving = current; sureNanos = context.now().nanos(); context")),
+                            "serving = current; services",
+                            "serving = current; sureNanos = services.now().nanos(); services")),
             Mutant.of(
                     "a read under way confirms what came later",
                     "The read is sent after the last command of its batch has arrived.",
                     edit(LANE, READ_IS_OURS, """
                             if (current.bytes().equals(read.result())) {
-                                LockStep late = context.rules().step(current.state(), current.soft(),
-                                        inbox.next(context.limits().batch()), context.now());
-                                context.rules().onVerified(current.soft(), step, context.now().nanos());
-                                step.replies().forEach(addressed -> context.output().reply(addressed.to(), addressed.reply()));
-                                step.pushes().forEach(context.output()::push);
+                                LockStep late = services.rules().step(current.state(), current.soft(),
+                                        inbox.next(services.limits().batch()), services.now());
+                                services.rules().onVerified(current.soft(), step, services.now().nanos());
+                                step.replies().forEach(addressed -> services.output().reply(addressed.to(), addressed.reply()));
+                                step.pushes().forEach(services.output()::push);
                                 if (late.changed()) {
                                     commit(current, late);
                                 } else {
@@ -68,8 +68,8 @@ final class CommitMutants {
                     edit(COMMIT, "later(this::attempt);", "outcome.complete(Optional.empty());"),
                     edit(LANE, "current.soft()), step); } else { lose(current, step); }", """
                             current.soft()), step); } else {
-                                LockReply no = new LockReply.Moved(context.ring().view().version());
-                                step.replies().forEach(addressed -> context.output().reply(addressed.to(), no));
+                                LockReply no = new LockReply.Moved(services.ring().view().version());
+                                step.replies().forEach(addressed -> services.output().reply(addressed.to(), no));
                                 pump();
                             }""")),
             Mutant.of(
@@ -113,9 +113,9 @@ final class CommitMutants {
                     edit(LANE, "private void lose(Serving current, LockStep step) {", """
                             private void retryOrFail(Serving current) {
                                 busy = true;
-                                context.read(register).onComplete(read -> {
+                                services.read(register).onComplete(read -> {
                                     if (read.failed() || read.result() == null) {
-                                        stepTimer = Optional.of(context.timers().after(Commit.RETRY_DELAY, () -> retryOrFail(current)));
+                                        stepTimer = Optional.of(services.timers().after(Commit.RETRY_DELAY, () -> retryOrFail(current)));
                                         return;
                                     }
                                     busy = false;

@@ -155,7 +155,7 @@ final class JournalMutants {
                     "a restart raises no token floor",
                     "Most journals may be old copies.",
                     failing(CLUSTER_TEST + "all_thatLosePower_serveWithinASecond_underAHigherTokenFloor"),
-                    edit("Resumption", "&& followsOutage(present)", "&& false")),
+                    edit("OutageRecovery", "&& followsOutage(present)", "&& false")),
             Mutant.of(
                     "elections do not wait for slow disks",
                     "Each would end before its votes are synced.",

@@ -37,7 +37,10 @@ final class OutageMutants {
                     "restore: a timeline takes the next number",
                     "Another history may have that one.",
                     failing("RestoreTest#history_ofAsManyGenerationsAsTheRestoredOne_givesWay"),
-                    edit("Resumption", "present.numberAt(environment.ticker().wallMillis())", "present.number() + 1")),
+                    edit(
+                            "OutageRecovery",
+                            "present.numberAt(environment.ticker().wallMillis())",
+                            "present.number() + 1")),
             Mutant.of(
                     "restore: the journal forgets the format",
                     "The first leader cannot read it from the registers.",
@@ -47,27 +50,27 @@ final class OutageMutants {
                     "restore: a single voter begins a timeline",
                     "Its old copy would win over the group that has grown.",
                     failing("RestoreTest#oldCopy_ofASingleVoter_doesNotWinOverTheGroupThatHasGrown"),
-                    edit("Resumption", "|| present.voters().size() == 1", "")),
+                    edit("OutageRecovery", "|| present.voters().size() == 1", "")),
             Mutant.of(
                     "restore: an inherited seal ends the outage",
                     "It may come from a backup.",
                     failing("RestoreTest#backup_thatEndsWithTheSealOfATimeline_getsANewFloor"),
-                    edit("Resumption", "&& seat.isSealedInThisTerm()", "")),
+                    edit("OutageRecovery", "&& seat.isSealedInThisTerm()", "")),
             Mutant.of(
                     "restore: a slow start of a timeline is an outage",
                     "The group would never serve.",
                     failing("RestoreTest#timeline_whoseFirstElectionTakesLong_isNotBegunAgain"),
-                    edit("Resumption", "timelineUnused = true;", "")),
+                    edit("OutageRecovery", "timelineUnused = true;", "")),
             Mutant.of(
                     "restore: restarts of the others are no outage",
                     "A voter that lags may lead old copies.",
                     failing("RestoreTest#laggingVoter_thatLeadsTwoOldCopies_raisesTheTokens"),
-                    edit("Resumption", "restarted.add(member);", "")),
+                    edit("OutageRecovery", "restarted.add(member);", "")),
             Mutant.of(
                     "restore: a long wait is no outage",
                     "The others may have served, and been restored, meanwhile.",
                     failing("RestoreTest#laggingVoter_thatLeadsOneOldCopyAfterALongWait_raisesTheTokens"),
-                    edit("Resumption", "RestartCheck.TIMEOUT.toNanos()", "Long.MAX_VALUE")),
+                    edit("OutageRecovery", "RestartCheck.TIMEOUT.toNanos()", "Long.MAX_VALUE")),
             Mutant.of(
                     "restore: a skipped generation counts as the past",
                     "It belongs to another history.",

@@ -27,8 +27,8 @@ final class OwnerMutants {
                     "A claim is a write, or the former owner goes on serving beside.",
                     edit(
                             CLAIM,
-                            "new Commit(context, register, bytes, next).run()",
-                            "(bytes == null ? new Commit(context, register, bytes, next).run()"
+                            "new Commit(services, register, bytes, next).run()",
+                            "(bytes == null ? new Commit(services, register, bytes, next).run()"
                                     + " : Future.succeededFuture(Optional.of("
                                     + "dev.carabiner.internal.lock.messages.StoredShard.read(bytes))))")),
             Mutant.of(
@@ -45,11 +45,11 @@ final class OwnerMutants {
                     edit(
                             CLAIM,
                             "Future<Optional<ShardLane.Serving>> run(boolean ringIsNew) {",
-                            "Future<Optional<ShardLane.Serving>> run(boolean ringIsNew) { startedNanos = context.now().nanos();"),
+                            "Future<Optional<ShardLane.Serving>> run(boolean ringIsNew) { startedNanos = services.now().nanos();"),
                     edit(
                             CLAIM,
-                            "ClockReading now = context.now();",
-                            "ClockReading now = new ClockReading(startedNanos, context.now().wallMillis());")),
+                            "ClockReading now = services.now();",
+                            "ClockReading now = new ClockReading(startedNanos, services.now().wallMillis());")),
             Mutant.of(
                     "remaining times are used twice",
                     "The next claim uses the remaining times and removes them in the same commit.",
@@ -115,7 +115,7 @@ final class OwnerMutants {
                     "a handover lasts as long as its parts keep coming",
                     "A former owner that never comes to an end delays a claim by 2 s at most.",
                     failing("ShardLaneTest#claim_partsOfTheHandoverNeverEnd_goesOnAfterTwoSeconds"),
-                    edit(CLAIM, "handoverEndNanos - context.now().nanos()", "Long.MAX_VALUE")),
+                    edit(CLAIM, "handoverEndNanos - services.now().nanos()", "Long.MAX_VALUE")),
             Mutant.of(
                     "a large shard is awaited no longer than a small one",
                     "A claim does not race with a handover that is merely slow.",

@@ -99,7 +99,7 @@ final class RestartMutants {
                     "a restarted spare raises the tokens",
                     "Only the first leader after an outage raises them.",
                     failing("OrderlyRestartTest#spare_thatLeadsFirstAfterItsRestart_raisesNoTokens"),
-                    edit("Consensus", "resumption.onAnnouncement(from, announcement);", "")));
+                    edit("Consensus", "recovery.onAnnouncement(from, announcement);", "")));
 
     private RestartMutants() {}
 }

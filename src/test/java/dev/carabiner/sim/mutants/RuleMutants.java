@@ -112,7 +112,7 @@ final class RuleMutants {
                     "wall clocks decide",
                     "No wall clock decides anything but the token base.",
                     edit(
-                            "LaneContext",
+                            "LaneServices",
                             "new ClockReading(ticker.nanoTime(), ticker.wallMillis())",
                             "new ClockReading(ticker.wallMillis() * 1_000_000, ticker.wallMillis())")),
             Mutant.of(

@@ -23,8 +23,8 @@ final class SpreadMutants {
             Mutant.of(
                     "a partition that did not stop is released",
                     "No lease is released under work that may run.",
-                    Mutant.failing("PartitionRunsTest#partition_thatDoesNotStop_isLeftToExpire"),
-                    edit("PartitionRuns", "lease.abandon();", "lease.close();")),
+                    Mutant.failing("HeldPartitionsTest#partition_thatDoesNotStop_isLeftToExpire"),
+                    edit("HeldPartitions", "lease.abandon();", "lease.close();")),
             Mutant.of(
                     "the youngest participants get the remainder",
                     "A change moves the fewest partitions.",

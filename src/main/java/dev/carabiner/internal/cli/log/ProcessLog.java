@@ -45,7 +45,7 @@ public final class ProcessLog {
      */
     public static void setUp(Map<String, String> environment, int notStarted) {
         if (System.getProperty("java.util.logging.manager") == null) {
-            System.setProperty("java.util.logging.manager", LastingLogs.class.getName());
+            System.setProperty("java.util.logging.manager", LoggingUntilExit.class.getName());
         }
         Thread.setDefaultUncaughtExceptionHandler(ProcessLog::uncaught);
         if (!isConfiguredElsewhere()) {

@@ -22,7 +22,7 @@ public record ForkCheck(
         GenerationTracker generations,
         TokenFloor floor,
         RestartCheck restart,
-        Resumption resumption) {
+        OutageRecovery recovery) {
     private static final Logger LOG = System.getLogger(ForkCheck.class.getName());
 
     /**
@@ -67,6 +67,6 @@ public record ForkCheck(
         floor.onGroupLeft("", known);
         floor.raiseIfDue(winner);
         restart.onFork(environment.ticker().nanoTime());
-        resumption.onFork();
+        recovery.onFork();
     }
 }

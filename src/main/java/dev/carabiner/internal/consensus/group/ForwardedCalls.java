@@ -8,7 +8,7 @@ import dev.carabiner.internal.consensus.state.OperationResult;
 import java.util.Optional;
 
 /** Proposes the operations that other members forward to this leader, and replies to them. */
-public record ForwardedCalls(LeaderDuties duties, RivalCheck rival, Resumption resumption, PacketSender sender) {
+public record ForwardedCalls(LeaderDuties duties, RivalCheck rival, OutageRecovery recovery, PacketSender sender) {
     /**
      * Proposes a call in the seat of the generation that it names. Refuses it without such a seat,
      * while this leader ends an outage, and if it is the leave of a voter that is needed, or a crossing probe.
@@ -17,7 +17,7 @@ public record ForwardedCalls(LeaderDuties duties, RivalCheck rival, Resumption r
         boolean needed = call.operation() instanceof Operation.Forget forget
                 && forget.member().equals(from)
                 && !duties.allowsLeave(from, seat, nowNanos);
-        boolean refused = rival.refuses(call, nowNanos) || resumption.refuses(call.operation()) || needed;
+        boolean refused = rival.refuses(call, nowNanos) || recovery.refuses(call.operation()) || needed;
         seat.filter(ownSeat -> !refused)
                 .ifPresentOrElse(
                         ownSeat -> propose(ownSeat, from, call),

@@ -8,7 +8,7 @@
  * <p>Entry classes: {@link GenerationPolicy} decides when a member changes its generation or group.
  * {@link Joining} serves a member without a group, {@link LeaderDuties} the leader,
  * {@link QuorumLossPolicy} a member without a quorum, and {@link Departure} a member that leaves.
- * {@link Resumption} and {@link ForkCheck} limit the harm of journals that were restored.
+ * {@link OutageRecovery} and {@link ForkCheck} limit the harm of journals that were restored.
  */
 @NullMarked
 @CheckReturnValue

@@ -28,7 +28,7 @@ public final class RaftMessages {
     public static final RaftModelFactory MODEL = new DefaultRaftModelFactory() {
         @Override
         public LogEntry.LogEntryBuilder createLogEntryBuilder() {
-            return new SeatEntry();
+            return new RaftLogEntry();
         }
     };
 
@@ -49,7 +49,7 @@ public final class RaftMessages {
             out.number(append.getCommitIndex()).number(append.getFlowControlSequenceNumber());
             int bytes = 0;
             for (LogEntry entry : append.getLogEntries()) {
-                bytes += SeatEntry.bytes(entry);
+                bytes += RaftLogEntry.bytes(entry);
             }
             out.reserve(bytes);
             out.list(append.getLogEntries(), (to, entry) -> {
@@ -127,7 +127,7 @@ public final class RaftMessages {
         int bytes = 0;
         List<LogEntry> fitting = new ArrayList<>();
         for (LogEntry entry : append.getLogEntries()) {
-            bytes += SeatEntry.bytes(entry);
+            bytes += RaftLogEntry.bytes(entry);
             if (bytes > maxBytes && !fitting.isEmpty()) {
                 break;
             }

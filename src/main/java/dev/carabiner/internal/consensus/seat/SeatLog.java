@@ -1,6 +1,6 @@
 package dev.carabiner.internal.consensus.seat;
 
-import dev.carabiner.internal.consensus.packets.SeatEntry;
+import dev.carabiner.internal.consensus.packets.RaftLogEntry;
 import dev.carabiner.internal.consensus.packets.Voter;
 import dev.carabiner.internal.consensus.state.Operation;
 import dev.carabiner.internal.consensus.storage.JournalRecords;
@@ -57,7 +57,7 @@ public final class SeatLog extends NopRaftStore {
             entries.add(entry);
             storage.append(state, out -> JournalRecords.entry(out, entry));
             if (entries.size() > RECENT_LIMIT
-                    && entries.get(entries.size() - RECENT_LIMIT - 1) instanceof SeatEntry old) {
+                    && entries.get(entries.size() - RECENT_LIMIT - 1) instanceof RaftLogEntry old) {
                 old.pack();
             }
         }

@@ -4,7 +4,7 @@ import dev.carabiner.internal.base.binary.BinaryWriter;
 import dev.carabiner.internal.consensus.journal.Journal;
 import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.packets.PacketCodec;
-import dev.carabiner.internal.consensus.packets.SeatEntry;
+import dev.carabiner.internal.consensus.packets.RaftLogEntry;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
 import dev.carabiner.internal.consensus.state.OperationCodec;
@@ -137,7 +137,7 @@ public final class JournalRecords {
         int from = 0;
         int bytes = 0;
         for (int to = 1; to <= log.size(); to++) {
-            bytes += SeatEntry.bytes(log.get(to - 1));
+            bytes += RaftLogEntry.bytes(log.get(to - 1));
             if (bytes >= Journal.FRAME_BYTES_LIMIT || to == log.size()) {
                 List<LogEntry> part = log.subList(from, to);
                 frames.add(out -> part.forEach(entry -> entry(out, entry)));

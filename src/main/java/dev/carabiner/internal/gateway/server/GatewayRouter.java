@@ -17,15 +17,15 @@ import java.util.Optional;
 record GatewayRouter(
         Vertx vertx, Contract contract, WebGateways gateways, Health health, Optional<MetricsEndpoint> metrics) {
     /** @param checks what every request must pass first */
-    Router build(EntryChecks checks) {
+    Router build(RequestFilter filter) {
         Router router = Router.router(vertx);
-        checks.mount(router);
+        filter.mount(router);
         HttpRoutes routes = new HttpRoutes(contract, gateways::http, health);
         metrics.ifPresent(routes::show);
         routes.mount(router);
         WebSocketGateway.mount(router, gateways::webSocket);
         BridgeGateway.mount(router, gateways::webSocket);
-        checks.mountEnd(router);
+        filter.mountEnd(router);
         return router;
     }
 }

@@ -7,7 +7,7 @@ import dev.carabiner.internal.gateway.RequestAuthenticator;
 import dev.carabiner.internal.gateway.limits.ResponseBudget;
 import dev.carabiner.internal.gateway.ws.SocketTimeouts;
 import dev.carabiner.internal.operations.Operations;
-import dev.carabiner.internal.vertx.UnlistedVerticle;
+import dev.carabiner.internal.vertx.HiddenVerticle;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
@@ -17,10 +17,10 @@ import java.util.function.Function;
 
 /** The open gateways of a member: event bus, WebSocket and HTTP. */
 public final class Gateways {
-    private final UnlistedVerticle deployment;
+    private final HiddenVerticle deployment;
     private final GatewaysVerticle verticle;
 
-    private Gateways(UnlistedVerticle deployment, GatewaysVerticle verticle) {
+    private Gateways(HiddenVerticle deployment, GatewaysVerticle verticle) {
         this.deployment = deployment;
         this.verticle = verticle;
     }
@@ -59,7 +59,7 @@ public final class Gateways {
         // Use a verticle, so that Vert.x stops it before it closes its server. In the other order,
         // sockets that this member closes would look like sockets closed by their clients.
         GatewaysVerticle verticle = new GatewaysVerticle(operations, readiness, settings, times, watch, budget);
-        return UnlistedVerticle.deploy(vertx, verticle).map(deployment -> new Gateways(deployment, verticle));
+        return HiddenVerticle.deploy(vertx, verticle).map(deployment -> new Gateways(deployment, verticle));
     }
 
     /**

@@ -77,7 +77,7 @@ final class GatewaysVerticle extends VerticleBase {
     private record Routers(GatewayRouter router, Authenticator authenticator) {}
 
     /** What the member's own server responds with. */
-    private record OwnRoutes(EntryChecks checks, Router router) {}
+    private record OwnRoutes(RequestFilter filter, Router router) {}
 
     GatewaysVerticle(
             Operations operations,
@@ -103,7 +103,7 @@ final class GatewaysVerticle extends VerticleBase {
     /** Builds a router for the server of an application. May be called from any context. */
     Router router(Function<Authenticator, RequestAuthenticator> callers) {
         Routers opened = Objects.requireNonNull(routers, "not started");
-        return opened.router.build(checks(callers.apply(opened.authenticator), Optional.empty()));
+        return opened.router.build(filter(callers.apply(opened.authenticator), Optional.empty()));
     }
 
     @Override
@@ -120,8 +120,8 @@ final class GatewaysVerticle extends VerticleBase {
                         page, () -> new GatewayGauges(limiter.open(), web.openSockets(), budget.usedBytes())));
         GatewayRouter router = new GatewayRouter(vertx, Contract.load(), web, new Health(readiness), metrics);
         routers = new Routers(router, authenticator);
-        EntryChecks checks = checks(new RequestAuthenticator(authenticator), Optional.of(limiter));
-        return new OwnRoutes(checks, router.build(checks));
+        RequestFilter filter = filter(new RequestAuthenticator(authenticator), Optional.of(limiter));
+        return new OwnRoutes(filter, router.build(filter));
     }
 
     private Future<?> open(OwnRoutes routes) {
@@ -141,7 +141,7 @@ final class GatewaysVerticle extends VerticleBase {
         if (settings.port().isEmpty()) {
             return Future.succeededFuture(Optional.empty());
         }
-        return Ports.listen(settings, settings.port().getAsInt(), () -> server(routes.checks, routes.router))
+        return Ports.listen(settings, settings.port().getAsInt(), () -> server(routes.filter, routes.router))
                 .map(server -> {
                     actualPort = OptionalInt.of(server.actualPort());
                     settings.guard().tls().ifPresent(tls -> watch(tls, server));
@@ -149,8 +149,8 @@ final class GatewaysVerticle extends VerticleBase {
                 });
     }
 
-    private EntryChecks checks(RequestAuthenticator authenticator, Optional<ConnectionLimiter> own) {
-        return new EntryChecks(settings, rates, budget, watch.observer(), authenticator, own);
+    private RequestFilter filter(RequestAuthenticator authenticator, Optional<ConnectionLimiter> own) {
+        return new RequestFilter(settings, rates, budget, watch.observer(), authenticator, own);
     }
 
     @Override
@@ -180,12 +180,12 @@ final class GatewaysVerticle extends VerticleBase {
         vertx.setPeriodic(tls.checkInterval().toMillis(), id -> certificates.tick());
     }
 
-    private HttpServer server(EntryChecks checks, Router router) {
+    private HttpServer server(RequestFilter filter, Router router) {
         HttpServerOptions options = new HttpServerOptions()
                 .setHttp2ClearTextEnabled(false) // This port needs no feature of HTTP/2, so leave the protocol out.
                 // The default would begin a trace for each health probe and scrape.
                 .setTracingPolicy(TracingPolicy.PROPAGATE)
-                .setMaxInitialLineLength(EntryChecks.REQUEST_LINE_LIMIT)
+                .setMaxInitialLineLength(RequestFilter.REQUEST_LINE_LIMIT)
                 .setMaxHeaderSize(settings.headers())
                 .setReceiveBufferSize(READ_LIMIT)
                 .setMaxWebSocketFrameSize(settings.frame())
@@ -197,7 +197,7 @@ final class GatewaysVerticle extends VerticleBase {
         settings.guard().tls().ifPresent(tls -> GatewayTls.apply(options, tls.identity()));
         return vertx.createHttpServer(options)
                 .connectionHandler(this::opened)
-                .invalidRequestHandler(checks::refuseUnreadable)
+                .invalidRequestHandler(filter::refuseUnreadable)
                 .requestHandler(router);
     }
 

@@ -7,7 +7,7 @@
  * {@code gateway}, {@code gateway.eventbus}, {@code gateway.http}, {@code gateway.ws} and Vert.x.
  *
  * <p>Entry class: {@link Gateways}. {@link GatewaysVerticle} opens them. Every request
- * passes {@link EntryChecks} first, and then the routes of {@link GatewayRouter}.
+ * passes {@link RequestFilter} first, and then the routes of {@link GatewayRouter}.
  */
 @NullMarked
 @CheckReturnValue

@@ -42,7 +42,7 @@ final class Participation {
 
     private final HolderContext context;
     private final PartitionLocks locks;
-    private final PartitionRuns runs;
+    private final HeldPartitions runs;
     private final Ports ports;
     private final Promise<Void> ready = Promise.promise();
     private final Promise<Void> closed = Promise.promise();
@@ -80,7 +80,7 @@ final class Participation {
         void readGroup();
     }
 
-    Participation(HolderContext context, PartitionLocks locks, Duration ttl, PartitionRuns runs, Ports ports) {
+    Participation(HolderContext context, PartitionLocks locks, Duration ttl, HeldPartitions runs, Ports ports) {
         this.context = context;
         this.locks = locks;
         this.runs = runs;

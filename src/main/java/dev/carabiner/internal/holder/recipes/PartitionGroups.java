@@ -88,7 +88,7 @@ public final class PartitionGroups {
         private final PartitionLocks names;
         private final LockOptions options;
         private final Optional<HolderContext.CallingVerticle> caller = context.verticle();
-        private final PartitionRuns runs;
+        private final HeldPartitions runs;
         private final Participation participation;
         private final LeaderWatch watch;
 
@@ -99,7 +99,7 @@ public final class PartitionGroups {
         Joined(PartitionLocks names, LockOptions options, PartitionHandler handler) {
             this.names = names;
             this.options = options;
-            this.runs = new PartitionRuns(context, new HandlerCalls(context, PartitionGroups.this), handler);
+            this.runs = new HeldPartitions(context, new HandlerCalls(context, PartitionGroups.this), handler);
             this.participation = new Participation(context, names, options.ttl(), runs, this);
             this.watch = new LeaderWatch(context, link, names.group(), LeaderWatch.Kind.GROUP, this::onGroupChanged);
         }

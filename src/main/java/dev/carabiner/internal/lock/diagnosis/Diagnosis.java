@@ -15,7 +15,7 @@ public record Diagnosis(
         Surveys surveys,
         LeaseHistory history,
         HistoryHandover handover,
-        BreakNotes notes,
+        BreakNoteBroadcast notes,
         NestedWaits waits,
         Deadlocks deadlocks) {
     private static final List<String> STANDBY_PREFIXES =
@@ -35,7 +35,7 @@ public record Diagnosis(
                 surveys,
                 history,
                 new HistoryHandover(ports, ring, sender, surveys, history),
-                new BreakNotes(surveys, history),
+                new BreakNoteBroadcast(surveys, history),
                 waits,
                 new Deadlocks(ports, surveys, waits, read));
     }

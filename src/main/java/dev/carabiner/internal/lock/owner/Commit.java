@@ -39,7 +39,7 @@ final class Commit {
     /** The delay before the register is read or written again. */
     static final Duration RETRY_DELAY = Duration.ofMillis(50);
 
-    private final LaneContext context;
+    private final LaneServices services;
     private final Register register;
     private final @Nullable Buffer expected;
     private final ShardState content;
@@ -53,12 +53,12 @@ final class Commit {
     private boolean indeterminate;
     private Optional<StoredShard> last = Optional.empty();
 
-    Commit(LaneContext context, Register register, @Nullable Buffer expected, ShardState content) {
-        this.context = context;
+    Commit(LaneServices services, Register register, @Nullable Buffer expected, ShardState content) {
+        this.services = services;
         this.register = register;
         this.expected = expected;
         this.content = content;
-        this.beganNanos = context.nowNanos();
+        this.beganNanos = services.nowNanos();
     }
 
     /** The register's value before the write, and the leases that the write changes. */
@@ -98,10 +98,10 @@ final class Commit {
     }
 
     private void attempt() {
-        String commitId = context.nextCommitId();
+        String commitId = services.nextCommitId();
         attempts.add(commitId);
         ShardState next = content.withCommitId(commitId);
-        int format = context.ring().view().format();
+        int format = services.ring().view().format();
         Optional<StoredShard> extended = base.flatMap(here -> here.stored().extendedTo(next, here.changed(), format));
         StoredShard written = extended.orElseGet(() -> StoredShard.snapshot(next, format));
         last = Optional.of(written);
@@ -112,7 +112,7 @@ final class Commit {
                 resolved(Optional.of(written));
             }
         });
-        context.withTimeout(write).onComplete(done -> {
+        services.withTimeout(write).onComplete(done -> {
             if (done.failed()) {
                 markIndeterminate();
             }
@@ -131,7 +131,7 @@ final class Commit {
     }
 
     private void resolve() {
-        context.read(register).onComplete(read -> {
+        services.read(register).onComplete(read -> {
             if (isResolved()) {
                 return;
             }
@@ -149,7 +149,7 @@ final class Commit {
     private void resolved(Optional<StoredShard> found) {
         clearIndeterminate();
         if (found.isEmpty()) {
-            context.observer().commitLost(context.nowNanos() - beganNanos);
+            services.observer().commitLost(services.nowNanos() - beganNanos);
         }
         outcome.tryComplete(found);
     }
@@ -158,14 +158,14 @@ final class Commit {
         if (!indeterminate && !isResolved()) {
             indeterminate = true;
             onIndeterminate.run();
-            context.observer().indeterminateBegan();
+            services.observer().indeterminateBegan();
         }
     }
 
     private void clearIndeterminate() {
         if (indeterminate) {
             indeterminate = false;
-            context.observer().indeterminateEnded();
+            services.observer().indeterminateEnded();
         }
     }
 
@@ -189,7 +189,7 @@ final class Commit {
     }
 
     private void later(Runnable step) {
-        context.timers().after(RETRY_DELAY, () -> {
+        services.timers().after(RETRY_DELAY, () -> {
             if (!isResolved()) {
                 step.run();
             }

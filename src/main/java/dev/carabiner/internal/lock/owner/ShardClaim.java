@@ -63,7 +63,7 @@ final class ShardClaim {
     private static final Duration RETRY_DELAY = Duration.ofMillis(100);
     private static final Logger LOG = System.getLogger(ShardClaim.class.getName());
 
-    private final LaneContext context;
+    private final LaneServices services;
     private final int shard;
     private final Register register;
     private final LaneInbox inbox;
@@ -91,12 +91,12 @@ final class ShardClaim {
 
     /** @param receivedHandover returns the soft state that was handed over with a commit id */
     ShardClaim(
-            LaneContext context,
+            LaneServices services,
             int shard,
             Register register,
             LaneInbox inbox,
             Function<String, Optional<HandoverState>> receivedHandover) {
-        this.context = context;
+        this.services = services;
         this.shard = shard;
         this.register = register;
         this.inbox = inbox;
@@ -111,11 +111,11 @@ final class ShardClaim {
     Future<Optional<ShardLane.Serving>> run(boolean ringIsNew) {
         ifReadable(() -> register.peek().filter(known -> ringIsNew).flatMap(ShardStateCodec::ownerEpochOf), owner -> {
             if (owner.isPresent()
-                    && isAnother(owner.get().owner(), context.ring().view())) {
+                    && isAnother(owner.get().owner(), services.ring().view())) {
                 refreshRing();
                 requestInTurn(owner.get(), register.peek().orElseThrow());
-            } else if (owner.isPresent() && !owner.get().owner().equals(context.memberId())) {
-                ringReadNanos = context.nowNanos();
+            } else if (owner.isPresent() && !owner.get().owner().equals(services.memberId())) {
+                ringReadNanos = services.nowNanos();
                 claim(register.peek().orElseThrow());
             } else {
                 readRing();
@@ -153,7 +153,7 @@ final class ShardClaim {
             stopAwaitingHandover();
         } else if (former.isPresent()) {
             requestResent = true;
-            context.output().requestHandover(member, shard, former.get().epoch());
+            services.output().requestHandover(member, shard, former.get().epoch());
         }
     }
 
@@ -163,11 +163,11 @@ final class ShardClaim {
         }
         refreshRing();
         repliedLate = false;
-        Future<@Nullable Buffer> value = context.read(register);
+        Future<@Nullable Buffer> value = services.read(register);
         ringRead.onComplete(view -> {
             if (view.failed()) {
                 later(this::readRing);
-            } else if (!context.owns(view.result(), shard)) {
+            } else if (!services.owns(view.result(), shard)) {
                 outcome.complete(Optional.empty());
             } else {
                 onRing(view.result(), value);
@@ -177,8 +177,8 @@ final class ShardClaim {
 
     /** Use only a ring that was read after the claim began. An older one may be out of date. */
     private void refreshRing() {
-        ringReadNanos = context.now().nanos();
-        ringRead = context.ring().refresh();
+        ringReadNanos = services.now().nanos();
+        ringRead = services.ring().refresh();
     }
 
     private void onRing(RingView view, Future<@Nullable Buffer> value) {
@@ -190,7 +190,7 @@ final class ShardClaim {
             Buffer bytes = found.result();
             committed = committed.filter(own -> own.stored().bytes().equals(bytes));
             if (committed.isPresent()) {
-                context.runPaced(bytes, this::serveOrRetry);
+                services.runPaced(bytes, this::serveOrRetry);
                 return;
             }
             ifReadable(() -> Optional.ofNullable(bytes).flatMap(ShardStateCodec::ownerEpochOf), owner -> {
@@ -219,7 +219,7 @@ final class ShardClaim {
     }
 
     private boolean isAnother(String owner, RingView view) {
-        return !owner.equals(context.memberId())
+        return !owner.equals(services.memberId())
                 && view.members().stream().anyMatch(member -> member.id().equals(owner));
     }
 
@@ -234,7 +234,9 @@ final class ShardClaim {
     }
 
     private void awaitTurn(Ownership.OwnerEpoch former) {
-        if (closed || !handsOverInTurns(former) || !context.owns(context.ring().view(), shard)) {
+        if (closed
+                || !handsOverInTurns(former)
+                || !services.owns(services.ring().view(), shard)) {
             readRing();
         } else if (hasTurn()) {
             refreshRing();
@@ -246,11 +248,11 @@ final class ShardClaim {
 
     /** Commands that wait here reach no owner, so their leases would expire. Members of 0.4.0 send them at once. */
     private boolean hasTurn() {
-        return context.takeTurn(outcome.future()) || !inbox.isEmpty();
+        return services.takeTurn(outcome.future()) || !inbox.isEmpty();
     }
 
     private boolean handsOverInTurns(Ownership.OwnerEpoch former) {
-        return context.ring().view().handsOverInTurns(former.owner());
+        return services.ring().view().handsOverInTurns(former.owner());
     }
 
     /**
@@ -260,25 +262,26 @@ final class ShardClaim {
     private void requestHandover(Ownership.OwnerEpoch ownerEpoch) {
         requestedFrom = Optional.of(ownerEpoch);
         requestResent = false;
-        handoverEndNanos = context.now().nanos()
+        handoverEndNanos = services.now().nanos()
                 + WHOLE_HANDOVER_TIMEOUT.plus(handoverTrips()).toNanos();
         awaitHandover();
-        context.output().requestHandover(ownerEpoch.owner(), shard, ownerEpoch.epoch());
+        services.output().requestHandover(ownerEpoch.owner(), shard, ownerEpoch.epoch());
     }
 
     private void awaitHandover() {
         handoverTimer.ifPresent(Timers.Timer::cancel);
-        long leftNanos = Math.max(0, handoverEndNanos - context.now().nanos());
+        long leftNanos = Math.max(0, handoverEndNanos - services.now().nanos());
         Duration silence =
                 Duration.ofNanos(Math.min(HANDOVER_TIMEOUT.plus(handoverTrips()).toNanos(), leftNanos));
-        handoverTimer = Optional.of(context.timers().after(silence, this::onSilence));
+        handoverTimer = Optional.of(services.timers().after(silence, this::onSilence));
     }
 
     /** A large shard takes long to commit. A claim that raced with that would write it twice, and take longer. */
     private void onSilence() {
         if (isLarge
-                && handoverEndNanos - context.nowNanos() > 0
-                && isAnother(requestedFrom.orElseThrow().owner(), context.ring().view())) {
+                && handoverEndNanos - services.nowNanos() > 0
+                && isAnother(
+                        requestedFrom.orElseThrow().owner(), services.ring().view())) {
             awaitHandover();
         } else {
             stopAwaitingHandover();
@@ -293,7 +296,7 @@ final class ShardClaim {
         handoverTimer.ifPresent(Timers.Timer::cancel);
         handoverTimer = Optional.empty();
         boolean isStillOurs =
-                !closed && ringRead.succeeded() && context.owns(context.ring().view(), shard);
+                !closed && ringRead.succeeded() && services.owns(services.ring().view(), shard);
         ifReadable(
                 () -> register.peek()
                         .filter(known -> isStillOurs
@@ -302,13 +305,13 @@ final class ShardClaim {
     }
 
     private Duration handoverTrips() {
-        Duration reply = context.distances()
+        Duration reply = services.distances()
                 .slowestReply(List.of(requestedFrom.orElseThrow().owner()));
-        return Collections.max(List.of(reply, context.distances().commit())).multipliedBy(TRIPS_OF_A_HANDOVER);
+        return Collections.max(List.of(reply, services.distances().commit())).multipliedBy(TRIPS_OF_A_HANDOVER);
     }
 
     private void claim(@Nullable Buffer bytes) {
-        context.runPaced(
+        services.runPaced(
                 bytes,
                 () -> ifReadable(
                         () -> Optional.ofNullable(bytes).map(ShardStateCodec::decode), state -> claim(bytes, state)));
@@ -319,13 +322,13 @@ final class ShardClaim {
             later(this::readRing);
             return;
         }
-        ShardState next = Ownership.claim(found, context.memberId(), !context.isStrict(), context.now());
-        new Commit(context, register, bytes, next)
+        ShardState next = Ownership.claim(found, services.memberId(), !services.isStrict(), services.now());
+        new Commit(services, register, bytes, next)
                 .run()
                 .otherwise(Optional.empty())
                 .onSuccess(written -> {
                     committed = written.map(stored -> new Committed(found, stored));
-                    context.runPaced(bytes, this::serveOrRetry);
+                    services.runPaced(bytes, this::serveOrRetry);
                 });
     }
 
@@ -344,7 +347,7 @@ final class ShardClaim {
     }
 
     private boolean isRingOld() {
-        return context.now().nanos() - ringReadNanos > RING_AGE_LIMIT.toNanos();
+        return services.now().nanos() - ringReadNanos > RING_AGE_LIMIT.toNanos();
     }
 
     private ShardLane.Serving begin(Optional<ShardState> found, StoredShard stored) {
@@ -352,13 +355,13 @@ final class ShardClaim {
         Optional<HandoverState> orderly = found.map(ShardState::commitId).flatMap(receivedHandover);
         // Use the newest ring: a member that has joined during the claim may have waits already.
         Set<String> coordinators = new HashSet<>();
-        context.ring().view().members().forEach(member -> coordinators.add(member.id()));
+        services.ring().view().members().forEach(member -> coordinators.add(member.id()));
         orderly.ifPresent(handover -> handover.closedBelow().forEach((coordinator, lowest) -> {
             if (coordinators.contains(coordinator)) { // A departed member's watermark would never be dropped.
-                context.watermarks().update(coordinator, lowest);
+                services.watermarks().update(coordinator, lowest);
             }
         }));
-        ClockReading now = context.now();
+        ClockReading now = services.now();
         SoftState soft = Ownership.begin(
                 found,
                 stored.state(),
@@ -366,14 +369,14 @@ final class ShardClaim {
                 new Ownership.Reclaims(
                         coordinators,
                         LockLimits.RECLAIM_PERIOD.plus(
-                                context.distances().slowestReply(coordinators).multipliedBy(2))),
-                context.coldStartGrace(),
-                context.memory(),
+                                services.distances().slowestReply(coordinators).multipliedBy(2))),
+                services.coldStartGrace(),
+                services.memory(),
                 now);
         return new ShardLane.Serving(stored, soft);
     }
 
     private void later(Runnable step) {
-        context.timers().after(RETRY_DELAY, step);
+        services.timers().after(RETRY_DELAY, step);
     }
 }

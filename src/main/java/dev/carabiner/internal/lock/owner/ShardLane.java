@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 public final class ShardLane {
     private static final Logger LOG = System.getLogger(ShardLane.class.getName());
 
-    private final LaneContext context;
+    private final LaneServices services;
     private final int shard;
     private final Register register;
     private final Runnable resume = this::pump;
@@ -63,11 +63,11 @@ public final class ShardLane {
 
     private long alarmNanos;
 
-    public ShardLane(LaneContext context, int shard, Register register) {
-        this.context = context;
+    public ShardLane(LaneServices services, int shard, Register register) {
+        this.services = services;
         this.shard = shard;
         this.register = register;
-        this.inbox = context.newInbox();
+        this.inbox = services.newInbox();
     }
 
     /** What a lane has while it owns its shard. */
@@ -102,7 +102,7 @@ public final class ShardLane {
     /** Queues commands. The lane replies once the register has verified their outcome. */
     public void offer(List<LockCommand> commands) {
         for (LockCommand command : commands) {
-            inbox.offer(command).ifPresent(refused -> context.output().reply(command.origin(), refused));
+            inbox.offer(command).ifPresent(refused -> services.output().reply(command.origin(), refused));
         }
         claimIfNamed(/* ringIsNew= */ false);
         if (isIdle()) {
@@ -121,10 +121,10 @@ public final class ShardLane {
     }
 
     private void claimIfNamed(boolean ringIsNew) {
-        if (!isIdle() || closed || !context.owns(context.ring().view(), shard)) {
+        if (!isIdle() || closed || !services.owns(services.ring().view(), shard)) {
             return;
         }
-        ShardClaim started = new ShardClaim(context, shard, register, inbox, handoverInbox::received);
+        ShardClaim started = new ShardClaim(services, shard, register, inbox, handoverInbox::received);
         claim = started;
         started.run(ringIsNew).onSuccess(outcome -> {
             claim = null;
@@ -138,8 +138,8 @@ public final class ShardLane {
                         "shard {0} claimed, epoch {1}",
                         shard,
                         claimed.state().epoch());
-                context.observer().shardClaimed();
-                context.output().broadcastClaim(shard, claimed.state().epoch());
+                services.observer().shardClaimed();
+                services.output().broadcastClaim(shard, claimed.state().epoch());
                 beginToServe(claimed);
             } else {
                 replyMoved(inbox.drain());
@@ -153,12 +153,12 @@ public final class ShardLane {
      * queue, and a grant from the queue takes three round trips more.
      */
     private void beginToServe(Serving claimed) {
-        Duration roundTrip = context.distances().commit();
+        Duration roundTrip = services.distances().commit();
         busy = claimed.soft().awaitsReclaims()
                 && !isDue(claimed)
-                && context.distances().isQuorumFar();
+                && services.distances().isQuorumFar();
         if (busy) {
-            stepTimer = Optional.of(context.timers().after(roundTrip.plus(roundTrip.dividedBy(4)), () -> {
+            stepTimer = Optional.of(services.timers().after(roundTrip.plus(roundTrip.dividedBy(4)), () -> {
                 busy = false;
                 pump();
             }));
@@ -184,7 +184,7 @@ public final class ShardLane {
         Serving current = serving;
         if (current != null && !busy && !closed) {
             batchSize = 0;
-            batchNanos = context.nowNanos();
+            batchNanos = services.nowNanos();
             verifyByRead(current, emptyStep(current));
         }
     }
@@ -199,7 +199,7 @@ public final class ShardLane {
      */
     public void handOverTo(String member, long epoch) {
         if (serving == null || serving.state().epoch() != epoch) {
-            context.output().handOver(member, shard, Optional.empty());
+            services.output().handOver(member, shard, Optional.empty());
             return;
         }
         successor = Optional.of(member);
@@ -255,24 +255,24 @@ public final class ShardLane {
         if (current == null || busy || closed) {
             return;
         }
-        current.soft().storedIn(current.stored().format(), context.nowNanos());
+        current.soft().storedIn(current.stored().format(), services.nowNanos());
         if (wantsCheckpoints && successor.isEmpty()) {
             wantsCheckpoints = false;
             busy = true;
-            context.runPaced(current.bytes(), () -> {
+            services.runPaced(current.bytes(), () -> {
                 busy = false;
-                current.soft().checkpointAllBy(context.nowNanos());
+                current.soft().checkpointAllBy(services.nowNanos());
                 pump();
             });
         } else if (successor.isPresent() && !current.soft().awaitsReclaims()) {
             handOver(current);
         } else if (!inbox.isEmpty() || isDue(current)) {
-            if (context.groupCommit()
+            if (services.groupCommit()
                     .mayFormBatch(
-                            resume, Math.min(inbox.size(), context.limits().batch()))) {
+                            resume, Math.min(inbox.size(), services.limits().batch()))) {
                 runBatch(current);
             }
-        } else if (context.ring().view().format() > current.stored().format()) {
+        } else if (services.ring().view().format() > current.stored().format()) {
             // Rewrite the shard in the new format: a later release will not read the old one.
             commit(current, emptyStep(current));
         } else {
@@ -282,7 +282,7 @@ public final class ShardLane {
 
     private boolean isDue(Serving current) {
         OptionalLong next = current.soft().nextDueNanos();
-        return next.isPresent() && context.nowNanos() - next.getAsLong() >= 0;
+        return next.isPresent() && services.nowNanos() - next.getAsLong() >= 0;
     }
 
     /** Keeps an alarm that is early enough, because most commits postpone the next deadline. */
@@ -292,8 +292,8 @@ public final class ShardLane {
             cancelAlarm();
             alarmNanos = next.getAsLong();
             // Round up, or the timer could fire a moment early and spin.
-            Duration delay = Duration.ofMillis((alarmNanos - context.nowNanos()) / 1_000_000 + 1);
-            alarm = Optional.of(context.timers().after(delay, () -> {
+            Duration delay = Duration.ofMillis((alarmNanos - services.nowNanos()) / 1_000_000 + 1);
+            alarm = Optional.of(services.timers().after(delay, () -> {
                 alarm = Optional.empty();
                 pump();
             }));
@@ -312,13 +312,13 @@ public final class ShardLane {
 
     /** Applies the next batch, and has the register verify its step by a commit or a read. */
     private void runBatch(Serving current) {
-        List<LockCommand> commands = inbox.next(context.limits().batch());
+        List<LockCommand> commands = inbox.next(services.limits().batch());
         current.soft().unreadReclaims(inbox.reclaims());
         batchSize = commands.size();
-        batchNanos = context.nowNanos();
+        batchNanos = services.nowNanos();
         LockStep step;
         try {
-            step = context.rules().step(current.state(), current.soft(), commands, context.now());
+            step = services.rules().step(current.state(), current.soft(), commands, services.now());
         } catch (RuntimeException | Error bug) { // Such as an OutOfMemoryError in the middle of a change.
             // The state in memory cannot be trusted any more; the one in the register can.
             LOG.log(Level.ERROR, "shard " + shard + " is being claimed again", bug);
@@ -348,19 +348,19 @@ public final class ShardLane {
         // An empty step needs no verification. The next may follow at once, in its own iteration of
         // the event loop.
         cancelStepTimer();
-        stepTimer =
-                Optional.of(context.timers().after(inbox.isEmpty() ? Duration.ofMillis(1) : Duration.ZERO, this::pump));
+        stepTimer = Optional.of(
+                services.timers().after(inbox.isEmpty() ? Duration.ofMillis(1) : Duration.ZERO, this::pump));
     }
 
     private void commit(Serving current, LockStep step) {
         busy = true;
         cancelStepTimer();
-        Commit commit = new Commit(context, register, current.bytes(), step.next())
+        Commit commit = new Commit(services, register, current.bytes(), step.next())
                 .onIndeterminate(() -> warnOfIndeterminate(step));
         if (!current.stored().isBloated(current.soft().leaseBytes())) {
             commit = commit.changing(current.stored(), step.changedGrants());
         }
-        context.groupCommit().track(commit.run()).onComplete(outcome -> {
+        services.groupCommit().track(commit.run()).onComplete(outcome -> {
             busy = false;
             if (outcome.failed()) {
                 LOG.log(Level.ERROR, "shard " + shard + " is being claimed again", outcome.cause());
@@ -378,16 +378,16 @@ public final class ShardLane {
                 Level.WARNING,
                 "shard {0}: a write timed out; checking whether it was committed; waiting requests: {1}",
                 shard,
-                context.logContext().of(step));
+                services.logContext().of(step));
     }
 
     /** Verifies a step that changed nothing: the register must still hold the last commit. */
     private void verifyByRead(Serving current, LockStep step) {
         busy = true;
         cancelStepTimer();
-        context.groupCommit().track(context.read(register)).onComplete(read -> {
+        services.groupCommit().track(services.read(register)).onComplete(read -> {
             if (read.failed()) {
-                stepTimer = Optional.of(context.timers().after(Commit.RETRY_DELAY, () -> verifyByRead(current, step)));
+                stepTimer = Optional.of(services.timers().after(Commit.RETRY_DELAY, () -> verifyByRead(current, step)));
                 return;
             }
             busy = false;
@@ -402,31 +402,31 @@ public final class ShardLane {
     /** Starts the terms of a verified step, and sends its replies, pushes and changes. */
     private void onVerified(Serving current, LockStep step) {
         serving = current;
-        context.rules().onVerified(current.soft(), step, context.nowNanos());
+        services.rules().onVerified(current.soft(), step, services.nowNanos());
         notifyObserver(step);
         for (LockStep.AddressedReply addressed : step.replies()) {
-            context.output().reply(addressed.to(), addressed.reply());
+            services.output().reply(addressed.to(), addressed.reply());
         }
-        step.pushes().forEach(context.output()::push);
-        context.output().changed(step.changes());
+        step.pushes().forEach(services.output()::push);
+        services.output().changed(step.changes());
         if (!step.ended().isEmpty()) {
-            context.output().ended().confirmed(step.ended());
+            services.output().ended().confirmed(step.ended());
         }
         pump();
     }
 
     private void notifyObserver(LockStep step) {
-        LockObserver observer = context.observer();
+        LockObserver observer = services.observer();
         Confirmation by = step.changed() ? Confirmation.COMMIT : Confirmation.READ;
-        observer.confirmed(by, batchSize, context.nowNanos() - batchNanos);
+        observer.confirmed(by, batchSize, services.nowNanos() - batchNanos);
         step.changes().forEach(change -> observer.leaseChanged(change.cause()));
     }
 
     /** Gives up the shard and the step. Claims again if the ring still names this member. */
     private void lose(Serving current, LockStep step) {
-        context.observer().shardLost();
+        services.observer().shardLost();
         if (!step.ended().isEmpty()) {
-            context.output().ended().missed();
+            services.output().ended().missed();
         }
         LOG.log(
                 Level.DEBUG,
@@ -440,28 +440,28 @@ public final class ShardLane {
     }
 
     private void claimIfOwner() {
-        context.ring().refresh().onComplete(view -> claimIfNamed(view.succeeded()));
+        services.ring().refresh().onComplete(view -> claimIfNamed(view.succeeded()));
     }
 
     private void handOver(Serving current) {
         busy = true;
         cancelStepTimer();
-        context.runPaced(current.bytes(), () -> commitHandover(current));
+        services.runPaced(current.bytes(), () -> commitHandover(current));
     }
 
     private void commitHandover(Serving current) {
-        ClockReading now = context.now();
+        ClockReading now = services.now();
         ShardState next = Ownership.handOver(current.state(), current.soft(), now);
-        new Commit(context, register, current.bytes(), next)
+        new Commit(services, register, current.bytes(), next)
                 .run()
                 .otherwise(Optional.empty())
                 .onSuccess(outcome -> {
                     busy = false;
                     Optional<HandoverState> left = outcome.map(committed -> HandoverState.whole(
                             committed.state().commitId(),
-                            Ownership.transfer(current.state(), current.soft(), context.now()),
-                            context.watermarks().snapshot()));
-                    left.ifPresent(handover -> context.observer().shardHandedOver());
+                            Ownership.transfer(current.state(), current.soft(), services.now()),
+                            services.watermarks().snapshot()));
+                    left.ifPresent(handover -> services.observer().shardHandedOver());
                     replyToSuccessor(left);
                     left.ifPresent(handoverInbox::add); // The ring may give the shard back before another claim.
                     stopServing(current.soft().heldBackAttempts());
@@ -474,7 +474,7 @@ public final class ShardLane {
     private void replyToSuccessor(Optional<HandoverState> handed) {
         Optional<String> member = successor;
         successor = Optional.empty();
-        member.ifPresent(id -> context.output().handOver(id, shard, handed));
+        member.ifPresent(id -> services.output().handOver(id, shard, handed));
     }
 
     private void stopServing(List<AttemptId> pending) {
@@ -491,7 +491,7 @@ public final class ShardLane {
     }
 
     private void replyMoved(List<AttemptId> origins) {
-        LockReply moved = new LockReply.Moved(context.ring().view().version());
-        origins.forEach(origin -> context.output().reply(origin, moved));
+        LockReply moved = new LockReply.Moved(services.ring().view().version());
+        origins.forEach(origin -> services.output().reply(origin, moved));
     }
 }

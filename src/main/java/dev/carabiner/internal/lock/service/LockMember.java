@@ -18,7 +18,7 @@ import dev.carabiner.internal.lock.diagnosis.Diagnosis;
 import dev.carabiner.internal.lock.messages.MemberMessage;
 import dev.carabiner.internal.lock.messages.MemberMessageCodec;
 import dev.carabiner.internal.lock.owner.InterestedCoordinators;
-import dev.carabiner.internal.lock.owner.LaneContext;
+import dev.carabiner.internal.lock.owner.LaneServices;
 import dev.carabiner.internal.lock.owner.Outbox;
 import dev.carabiner.internal.lock.owner.RequestLogContext;
 import dev.carabiner.internal.lock.owner.ShardLane;
@@ -69,7 +69,7 @@ public final class LockMember {
     private final Shards shards;
     private final Watermarks watermarks;
     private final List<ShardLane> lanes = new ArrayList<>();
-    private final LaneContext context;
+    private final LaneServices context;
     private final LockRouter router;
     private final LockCoordinator coordinator;
     private final InterestedCoordinators interested;
@@ -101,7 +101,7 @@ public final class LockMember {
                 logContext,
                 this::send,
                 settings.limits().bulk());
-        this.context = new LaneContext(ports, ring, settings, watermarks, outbox, logContext);
+        this.context = new LaneServices(ports, ring, settings, watermarks, outbox, logContext);
         this.hotLocks = new HotLocks(ports.ticker());
         for (int shard = 0; shard < settings.shards(); shard++) {
             lanes.add(new ShardLane(context, shard, ports.registers().apply(shard)));

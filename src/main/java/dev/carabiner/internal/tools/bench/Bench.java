@@ -29,7 +29,8 @@ public final class Bench implements AutoCloseable {
     }
 
     public Bench(Figures figures, Rounds rounds, Extent extent, Launcher launcher) {
-        Contest contest = new Contest(rounds, () -> ThreadLocalRandom.current().nextInt(Turn.CIRCUIT), failures::add);
+        Contest contest =
+                new Contest(rounds, () -> ThreadLocalRandom.current().nextInt(TimeSlot.CIRCUIT), failures::add);
         this.stage = new Stage(
                 rounds, extent, contest, new Clusters(launcher, rounds), figures, new Chart(Setup.peerLabels()));
     }

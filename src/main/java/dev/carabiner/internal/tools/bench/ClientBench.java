@@ -79,19 +79,19 @@ record ClientBench(Stage stage) {
     }
 
     private Side side(String name, Setup setup, Setup callers, JsonObject order) {
-        return new Side(name, turn -> {
+        return new Side(name, slot -> {
             MeasuredCluster cluster = stage.clusters().started(setup);
             List<BenchProcess> all = new ArrayList<>(cluster.members());
             List<String> urls = cluster.urls();
             // The baseline's client stays at a random member, so it takes each in turn.
             JsonObject addressed =
-                    order.copy().put("urls", String.join(",", urls)).put("url", urls.get(turn.number() % urls.size()));
+                    order.copy().put("urls", String.join(",", urls)).put("url", urls.get(slot.number() % urls.size()));
             if (setup == Setup.PRODUCTION) {
                 addressed.mergeIn(stage.clusters().certificate().access());
             }
             BenchProcess client = stage.clusters().started(callers).members().get(0);
             all.add(client);
-            return Cost.ofWork(all, cluster.roles(), List.of(client), addressed, turn);
+            return Cost.ofWork(all, cluster.roles(), List.of(client), addressed, slot);
         });
     }
 }

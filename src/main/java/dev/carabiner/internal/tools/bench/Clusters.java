@@ -36,7 +36,7 @@ final class Clusters implements AutoCloseable {
     }
 
     Side side(String name, Setup setup, JsonObject order) {
-        return new Side(name, turn -> warmed(setup).work(order, turn));
+        return new Side(name, slot -> warmed(setup).work(order, slot));
     }
 
     /** Returns a cluster in which each member has served locks, and has had the callers. */

@@ -7,7 +7,7 @@ import dev.carabiner.internal.tools.bench.report.Series;
 import java.time.Duration;
 import java.util.List;
 
-/** Measures the first seconds of work. Each turn has new processes, and no others run meanwhile. */
+/** Measures the first seconds of work. Each time slot has new processes, and no others run meanwhile. */
 record ColdBench(Stage stage) {
     private static final int CALLERS = 64;
 
@@ -27,11 +27,11 @@ record ColdBench(Stage stage) {
 
     private Side.Work work(Setup setup, Api api, Duration length) {
         return usual -> {
-            Turn turn = new Turn(usual.number(), length);
+            TimeSlot slot = new TimeSlot(usual.number(), length);
             try {
                 return api == Api.LOCKS
-                        ? stage.clusters().started(setup).work(api.separate(CALLERS), turn)
-                        : new GatewayBench(stage).work(setup, api, CALLERS, turn);
+                        ? stage.clusters().started(setup).work(api.separate(CALLERS), slot)
+                        : new GatewayBench(stage).work(setup, api, CALLERS, slot);
             } finally {
                 stage.clusters().keepOnly(List.of());
             }

@@ -28,7 +28,7 @@ final class Contest {
     }
 
     /**
-     * @param draw gives the number of the first turn, anew for each play
+     * @param draw gives the number of the first time slot, anew for each play
      * @param failures learns why a side has dropped out
      */
     Contest(Rounds rounds, IntSupplier draw, Consumer<Exception> failures) {
@@ -50,22 +50,22 @@ final class Contest {
         return inTurns(sides, results);
     }
 
-    /** Plays without any warm-up, for sides that start new processes in each turn. */
+    /** Plays without any warm-up, for sides that start new processes in each time slot. */
     List<Series> playCold(List<Side> sides) throws InterruptedException {
         return inTurns(sides, sides.stream().map(side -> Series.of(side.name())).toList());
     }
 
     private List<Series> inTurns(List<Side> sides, List<Series> begun) throws InterruptedException {
         List<Series> results = new ArrayList<>(begun);
-        List<Turn> turns = turns();
+        List<TimeSlot> turns = turns();
         for (int round = 0; round < turns.size(); round++) {
-            Turn turn = turns.get(round);
+            TimeSlot slot = turns.get(round);
             for (int i = 0; i < sides.size(); i++) {
                 int side = (round + i) % sides.size();
                 Series soFar = results.get(side);
                 results.set(
                         side,
-                        attempt(soFar, () -> soFar.plus(sides.get(side).work().during(turn))));
+                        attempt(soFar, () -> soFar.plus(sides.get(side).work().during(slot))));
             }
         }
         return results;
@@ -80,7 +80,7 @@ final class Contest {
      * @return the series with the burden, and that without
      */
     List<Series> around(Side side, String burdened, Change burden, Change relief) throws Exception {
-        List<Turn> turns = turns();
+        List<TimeSlot> turns = turns();
         int half = (turns.size() + 1) / 2;
         Series before = extend(Series.of(side.name()), side.work(), turns.subList(0, half));
         burden.make();
@@ -103,27 +103,27 @@ final class Contest {
         });
     }
 
-    private List<Turn> turns() {
+    private List<TimeSlot> turns() {
         int first = draw.getAsInt();
         return IntStream.range(first, first + rounds.count())
-                .mapToObj(number -> new Turn(number, rounds.each()))
+                .mapToObj(number -> new TimeSlot(number, rounds.each()))
                 .toList();
     }
 
-    private Series extend(Series begun, Side.Work work, List<Turn> turns) throws Exception {
+    private Series extend(Series begun, Side.Work work, List<TimeSlot> turns) throws Exception {
         warm(work, Duration.ZERO);
         Series series = begun;
-        for (Turn turn : turns) {
-            series = series.plus(work.during(turn));
+        for (TimeSlot slot : turns) {
+            series = series.plus(work.during(slot));
         }
         return series;
     }
 
     /** Even warm processes compile again when the work changes, so they always get some time. */
     private void warm(Side.Work work, Duration more) throws Exception {
-        Duration part = rounds.each().dividedBy(3).plus(more).dividedBy(Turn.CIRCUIT);
-        for (int number = 0; number < Turn.CIRCUIT; number++) {
-            work.during(new Turn(number, part));
+        Duration part = rounds.each().dividedBy(3).plus(more).dividedBy(TimeSlot.CIRCUIT);
+        for (int number = 0; number < TimeSlot.CIRCUIT; number++) {
+            work.during(new TimeSlot(number, part));
         }
     }
 
@@ -134,8 +134,8 @@ final class Contest {
     private void awaitCompilers(Side.Work work) throws Exception {
         long turns = rounds.compilerTimeout().dividedBy(rounds.each());
         int quiet = 0;
-        for (int number = 0; number < turns && quiet < Turn.CIRCUIT; number++) {
-            double share = work.during(new Turn(number, rounds.each())).compilerShare();
+        for (int number = 0; number < turns && quiet < TimeSlot.CIRCUIT; number++) {
+            double share = work.during(new TimeSlot(number, rounds.each())).compilerShare();
             quiet = share < QUIET_COMPILER_SHARE ? quiet + 1 : 0;
         }
     }

@@ -40,10 +40,10 @@ final class Cost {
 
     private Cost() {}
 
-    /** Lets the callers in one of the processes follow an order for a turn. */
-    static Sample ofWork(List<BenchProcess> all, BenchProcess callers, JsonObject order, Turn turn)
+    /** Lets the callers in one of the processes follow an order for a time slot. */
+    static Sample ofWork(List<BenchProcess> all, BenchProcess callers, JsonObject order, TimeSlot slot)
             throws TimeoutException {
-        return ofWork(all, process -> process == callers ? Role.CALLERS : Role.OTHERS, List.of(callers), order, turn);
+        return ofWork(all, process -> process == callers ? Role.CALLERS : Role.OTHERS, List.of(callers), order, slot);
     }
 
     /** The same, where the role of each process is known, and several may follow the order at once. */
@@ -52,13 +52,13 @@ final class Cost {
             Function<BenchProcess, Role> roles,
             List<BenchProcess> callers,
             JsonObject order,
-            Turn turn)
+            TimeSlot slot)
             throws TimeoutException {
         List<JsonObject> allocatedBefore = allocated(all);
         List<ThreadUsage> threadsBefore = threads(all, allocatedBefore);
         Optional<Usage> before = usage(all);
         JsonObject done =
-                perform(callers, order.copy().put("millis", turn.length().toMillis()));
+                perform(callers, order.copy().put("millis", slot.length().toMillis()));
         Optional<Usage.Difference> used = since(before, all);
 
         double operations = done.getDouble("operations");

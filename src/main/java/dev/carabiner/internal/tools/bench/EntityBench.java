@@ -39,9 +39,9 @@ record EntityBench(Stage stage) {
 
     private Side side(String name, Setup setup, EchoTarget target) {
         JsonObject order = Order.ECHO.json().put("callers", 64).put("target", target.name());
-        return new Side(name, turn -> {
+        return new Side(name, slot -> {
             List<BenchProcess> members = stage.clusters().started(setup).members();
-            return Cost.ofWork(members, members.get(0), order, turn);
+            return Cost.ofWork(members, members.get(0), order, slot);
         });
     }
 

@@ -26,16 +26,16 @@ record GatewayBench(Stage stage) {
         }
     }
 
-    /** Lets callers in a client of the cluster's own build work for a turn. Warms neither. */
-    Sample work(Setup setup, Api api, int callers, Turn turn) throws Exception {
+    /** Lets callers in a client of the cluster's own build work for a time slot. Warms neither. */
+    Sample work(Setup setup, Api api, int callers, TimeSlot slot) throws Exception {
         MeasuredCluster cluster = stage.clusters().started(setup);
         Setup outside = setup == Setup.BASELINE ? Setup.BASELINE_CLIENT : Setup.CLIENT;
         BenchProcess client = stage.clusters().started(outside).members().get(0);
-        String url = cluster.at(turn.callers(), turn).ask(Order.DESCRIBE.json()).getString("url");
+        String url = cluster.at(slot.callers(), slot).ask(Order.DESCRIBE.json()).getString("url");
         List<BenchProcess> all =
                 Stream.concat(cluster.members().stream(), Stream.of(client)).toList();
-        return Cost.ofWork(all, client, api.separate(callers).put("url", url), turn)
-                .at(turn.callers());
+        return Cost.ofWork(all, client, api.separate(callers).put("url", url), slot)
+                .at(slot.callers());
     }
 
     @CanIgnoreReturnValue
@@ -51,9 +51,9 @@ record GatewayBench(Stage stage) {
 
     private Side side(Setup setup, Api api, int callers) {
         String gateway = api == Api.HTTP ? "HTTP" : "WebSocket";
-        return new Side(setup == Setup.BASELINE ? setup.label() + ", " + gateway : gateway, turn -> {
+        return new Side(setup == Setup.BASELINE ? setup.label() + ", " + gateway : gateway, slot -> {
             MeasuredCluster unused = stage.clusters().warmed(setup);
-            return work(setup, api, callers, turn);
+            return work(setup, api, callers, slot);
         });
     }
 }

@@ -48,11 +48,11 @@ record HotLockBench(Stage stage) {
         JsonObject each = Api.LOCKS.hot("bench-hot", AT_EACH_MEMBER, Duration.ZERO);
         stage.play(
                 all.work(),
-                new Side("in three members", turn -> {
+                new Side("in three members", slot -> {
                     MeasuredCluster cluster = stage.clusters().warmed(Setup.CARABINER);
-                    return Cost.ofWork(cluster.members(), cluster.roles(), cluster.members(), each, turn);
+                    return Cost.ofWork(cluster.members(), cluster.roles(), cluster.members(), each, slot);
                 }),
-                new Side("all in the leader", turn -> work(Setup.CARABINER, all).during(turn.at(Place.LEADER))));
+                new Side("all in the leader", slot -> work(Setup.CARABINER, all).during(slot.at(Place.LEADER))));
         ClientBench clients = new ClientBench(stage);
         JsonObject order = Api.WEB_SOCKET.hot("bench-hot", all.callers(), Duration.ZERO);
         stage.play(
@@ -94,18 +94,18 @@ record HotLockBench(Stage stage) {
     }
 
     private Side.Work work(Setup setup, Contention contention) {
-        return turn -> {
+        return slot -> {
             MeasuredCluster cluster = stage.clusters().warmed(setup);
             // Others get a new lock in each round, so that no unlucky owner decides its figure.
             String lock = setup.isCarabiner()
                     ? MeasuredCluster.locksOf(cluster.leader(), 1).getString(0)
-                    : "bench-hot-" + turn.number();
-            return cluster.work(Api.LOCKS.hot(lock, contention.callers(), contention.hold()), turn);
+                    : "bench-hot-" + slot.number();
+            return cluster.work(Api.LOCKS.hot(lock, contention.callers(), contention.hold()), slot);
         };
     }
 
     private Side holders(String name, Setup setup) {
-        return new Side(name, turn -> {
+        return new Side(name, slot -> {
             JsonObject once = Api.GET_LOCK
                     .hot("bench-crowd-" + UUID.randomUUID(), CROWD, CROWD_HOLD)
                     .put("millis", 0);

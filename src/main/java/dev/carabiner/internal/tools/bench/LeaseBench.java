@@ -42,7 +42,7 @@ record LeaseBench(Stage stage, MeasuredCluster cluster) {
                 .json()
                 .put("count", (count + members - 1) / members)
                 .put("millis", interval.toMillis());
-        Side others = new Side("no leases", turn -> cluster.work(Api.LOCKS.separate(64), turn));
+        Side others = new Side("no leases", slot -> cluster.work(Api.LOCKS.separate(64), slot));
         List<Series> settled = new ArrayList<>();
         List<Series> results = stage.contest().around(others, burden, () -> cluster.askAll(keep), () -> {
             // The first rounds have met the shards while they spread, and new owners that are cold.
@@ -93,7 +93,7 @@ record LeaseBench(Stage stage, MeasuredCluster cluster) {
         JsonObject few = Order.FILL_SHARD.json().put("count", FEW_LEASES);
         JsonObject more = Order.FILL_SHARD.json().put("count", leases - FEW_LEASES);
         Side caller = new Side(
-                Stage.counted(FEW_LEASES, "leases"), turn -> Cost.ofWork(cluster.members(), owner, cycle, turn));
+                Stage.counted(FEW_LEASES, "leases"), slot -> Cost.ofWork(cluster.members(), owner, cycle, slot));
         owner.ask(few);
         stage.contest().prepare(caller, stage.rounds().warmUp().dividedBy(2));
         List<Series> results = stage.contest()

@@ -54,7 +54,7 @@ record LockBench(Stage stage) {
                 side(Setup.DURABLE, 1),
                 side(Setup.CARABINER, 1),
                 side(Setup.ETCD_ON_DISK, 1),
-                new Side("one sync", turn -> stage.clusters().disk().sync(turn.length())));
+                new Side("one sync", slot -> stage.clusters().disk().sync(slot.length())));
     }
 
     void idle() throws InterruptedException {
@@ -86,6 +86,6 @@ record LockBench(Stage stage) {
     }
 
     private Side resting(String name, Setup setup) {
-        return new Side(name, turn -> stage.clusters().warmed(setup).rest(turn.length()));
+        return new Side(name, slot -> stage.clusters().warmed(setup).rest(slot.length()));
     }
 }

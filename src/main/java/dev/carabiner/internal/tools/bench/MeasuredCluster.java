@@ -70,13 +70,13 @@ final class MeasuredCluster implements AutoCloseable {
                 Future.join(members.stream().map(member -> member.tell(order)).toList()));
     }
 
-    /** Lets callers on one member follow an order for a turn. */
+    /** Lets callers on one member follow an order for a time slot. */
     @CanIgnoreReturnValue
-    Sample work(JsonObject order, Turn turn) throws TimeoutException, InterruptedException {
+    Sample work(JsonObject order, TimeSlot slot) throws TimeoutException, InterruptedException {
         return setup.isCarabiner()
-                ? Cost.ofWork(members, roles(), List.of(at(turn.callers(), turn)), order, turn)
-                        .at(turn.callers())
-                : Cost.ofWork(members, members.get(turn.number() % members.size()), order, turn);
+                ? Cost.ofWork(members, roles(), List.of(at(slot.callers(), slot)), order, slot)
+                        .at(slot.callers())
+                : Cost.ofWork(members, members.get(slot.number() % members.size()), order, slot);
     }
 
     /** Returns the role of each process now. One that is no member has the callers. */
@@ -98,8 +98,8 @@ final class MeasuredCluster implements AutoCloseable {
     }
 
     /** Returns the member at a place. Asks each time, because another one may have been elected. */
-    BenchProcess at(Place place, Turn turn) throws TimeoutException, InterruptedException {
-        return members.get(turn.member(place, members.indexOf(leader()), members.size()));
+    BenchProcess at(Place place, TimeSlot slot) throws TimeoutException, InterruptedException {
+        return members.get(slot.member(place, members.indexOf(leader()), members.size()));
     }
 
     BenchProcess leader() throws TimeoutException, InterruptedException {

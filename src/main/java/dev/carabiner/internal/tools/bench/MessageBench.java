@@ -33,6 +33,6 @@ record MessageBench(Stage stage, List<BenchProcess> members) {
     }
 
     private Side side(String name, JsonObject order) {
-        return new Side(name, turn -> Cost.ofWork(members, members.get(SELF), order, turn));
+        return new Side(name, slot -> Cost.ofWork(members, members.get(SELF), order, slot));
     }
 }

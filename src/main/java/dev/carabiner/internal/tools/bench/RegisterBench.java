@@ -26,6 +26,6 @@ final class RegisterBench {
     }
 
     private static Side side(Stage stage, Setup setup, Place place, JsonObject order) {
-        return new Side(setup.label(), turn -> stage.clusters().started(setup).work(order, turn.at(place)));
+        return new Side(setup.label(), slot -> stage.clusters().started(setup).work(order, slot.at(place)));
     }
 }

@@ -51,8 +51,8 @@ final class RingBench {
     }
 
     private static Side side(String name, List<String> keys, ToIntFunction<String> ask) {
-        return new Side(name, turn -> {
-            double nanos = nanos(keys, ask, turn.length());
+        return new Side(name, slot -> {
+            double nanos = nanos(keys, ask, slot.length());
             return Sample.of(Map.of(Figure.RATE, 1e9 / nanos, Figure.MEAN, nanos / 1e3));
         });
     }

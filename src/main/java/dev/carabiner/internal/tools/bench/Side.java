@@ -6,9 +6,9 @@ import dev.carabiner.internal.tools.bench.report.Sample;
 /** One side of a contest. */
 record Side(String name, Work work) {
     interface Work {
-        /** Works for the length of a turn. */
+        /** Works for the length of a time slot. */
         @CanIgnoreReturnValue
-        Sample during(Turn turn) throws Exception;
+        Sample during(TimeSlot slot) throws Exception;
     }
 
     /** Says that a side is not at hand, which is no failure of the bench. */

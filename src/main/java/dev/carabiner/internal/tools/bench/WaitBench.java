@@ -47,7 +47,7 @@ final class WaitBench {
                 stage.clusters().warmed(Setup.CARABINER), stage.rounds().sized(count));
         int rounds = stage.extent() == Bench.Extent.FULL ? stage.rounds().count() : 1;
         for (int round = 0; round < rounds; round++) {
-            bench.round(new Turn(round, stage.rounds().each()).at(Place.FOLLOWER));
+            bench.round(new TimeSlot(round, stage.rounds().each()).at(Place.FOLLOWER));
         }
         stage.figures().table("one lock, owner at the leader", List.of(bench.queue, bench.hot));
         stage.figures()
@@ -57,15 +57,15 @@ final class WaitBench {
         return bench;
     }
 
-    private void round(Turn turn) throws Exception {
+    private void round(TimeSlot slot) throws Exception {
         BenchProcess owner = cluster.leader();
-        BenchProcess coordinator = cluster.at(Place.FOLLOWER, turn);
+        BenchProcess coordinator = cluster.at(Place.FOLLOWER, slot);
         String lock = MeasuredCluster.locksOf(owner, 1).getString(0);
         // What a member makes only for its first queue is no cost of a wait.
         coordinator.ask(Order.QUEUE.json().put("name", lock).put("count", count / 100));
         coordinator.ask(Order.GRANT_ALL.json());
         // The queue may take all the waits that its coordinator allows.
-        Turn others = turn.at(Place.LEADER);
+        TimeSlot others = slot.at(Place.LEADER);
         before = before.plus(cluster.work(Api.LOCKS.separate(1), others));
 
         Map<Figure, Double> figures = weighQueue(owner, coordinator, lock);
@@ -75,7 +75,7 @@ final class WaitBench {
         figures.put(Figure.RATE, count / seconds);
         queue = queue.plus(Sample.of(figures).at(Place.FOLLOWER));
         // Only now, because serving the queue warms this path, which would flatter the queue.
-        hot = hot.plus(cluster.work(Api.LOCKS.hot(lock, 16, Duration.ZERO), turn));
+        hot = hot.plus(cluster.work(Api.LOCKS.hot(lock, 16, Duration.ZERO), slot));
     }
 
     private Map<Figure, Double> weighQueue(BenchProcess owner, BenchProcess coordinator, String lock)

@@ -15,7 +15,7 @@
  * software that Carabiner is compared with, or Carabiner with other settings; a <b>peer</b> is a
  * yardstick that is not in this build; the <b>baseline</b> is the peer that is an earlier release
  * of Carabiner; a <b>side</b> is Carabiner or a yardstick; in a <b>round</b>, each side has one
- * <b>turn</b>; a <b>cycle</b> is an acquire with its release.
+ * <b>time slot</b>; a <b>cycle</b> is an acquire with its release.
  */
 @NullMarked
 @CheckReturnValue

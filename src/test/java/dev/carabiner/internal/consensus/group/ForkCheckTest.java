@@ -42,11 +42,11 @@ class ForkCheckTest {
         var restart = new RestartCheck("a", new OtherMembers("a", contacts, sender), sender, false, 0);
         var floor =
                 new TokenFloor(new PendingOperations(time, (id, operation) -> Optional.of("b"), 0), Tokens.NONE, time);
-        var resumption = new Resumption(new VoterPlan(3, true), environment, floor);
+        var recovery = new OutageRecovery(new VoterPlan(3, true), environment, floor);
         var generations = new GenerationTracker("a");
         assertThat(generations.follow(PRESENT)).isTrue();
 
-        new ForkCheck("a", environment, generations, floor, restart, resumption)
+        new ForkCheck("a", environment, generations, floor, restart, recovery)
                 .onDownloaded(new Packet.Start(NEXT, "", withFloor(downloadedFloor)), withFloor(knownFloor));
         return restart.mayVoteFor(NEXT, "b", CANDIDATE, time.nanoTime());
     }

@@ -3,8 +3,8 @@ package dev.carabiner.internal.consensus.seat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.consensus.packets.Packet;
+import dev.carabiner.internal.consensus.packets.RaftLogEntry;
 import dev.carabiner.internal.consensus.packets.RaftMessages;
-import dev.carabiner.internal.consensus.packets.SeatEntry;
 import dev.carabiner.internal.consensus.packets.Voter;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
@@ -64,8 +64,8 @@ class ReplicationTest {
     }
 
     private void add(Operation operation) {
-        log.persistLogEntries(
-                List.of(new SeatEntry().setTerm(1).setIndex(log.lastIndex() + 1).setOperation(operation)));
+        log.persistLogEntries(List.of(
+                new RaftLogEntry().setTerm(1).setIndex(log.lastIndex() + 1).setOperation(operation)));
     }
 
     private AppendEntriesRequest appendAfter(long index) {

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 final class CommitTest {
     private final ManualTime time = new ManualTime();
     private final ScriptedRegister register = new ScriptedRegister(time);
-    private final LaneContext context = new LaneContext(
+    private final LaneServices services = new LaneServices(
             new LockPorts("m1", time, time, new ScriptedBus(), shard -> register),
             new ManualRing(),
             new LockSettings(1, true, false, Duration.ZERO, LockLimits.DEFAULT, 10, Long.MAX_VALUE),
@@ -48,7 +48,7 @@ final class CommitTest {
 
     private Future<Optional<StoredShard>> write() {
         register.overwrite(state(1, "m1"));
-        return new Commit(context, register, register.value(), state(2, "m1")).run();
+        return new Commit(services, register, register.value(), state(2, "m1")).run();
     }
 
     private void assertStands(Future<Optional<StoredShard>> outcome) {
@@ -164,7 +164,7 @@ final class CommitTest {
     @Test
     void run_firstValue_isWrittenOverNothing() {
         register.write(Mishap.FAILS_BEFORE);
-        Future<Optional<StoredShard>> outcome = new Commit(context, register, null, state(2, "m1")).run();
+        Future<Optional<StoredShard>> outcome = new Commit(services, register, null, state(2, "m1")).run();
         time.passMillis(100);
         assertThat(outcome.result()).isPresent();
         assertThat(register.history()).hasSize(1);
@@ -179,7 +179,7 @@ final class CommitTest {
                 new FencingToken(1),
                 Map.of(LockTestCluster.LOCK, java.util.List.of()),
                 Map.of());
-        assertThat(new Commit(context, register, null, unsound).run().failed()).isTrue();
+        assertThat(new Commit(services, register, null, unsound).run().failed()).isTrue();
         time.passMillis(10);
         assertThat(register.history()).isEmpty();
     }

@@ -43,9 +43,9 @@ class ContestTest {
     @Test
     void play_warmsUntilTheCompilersAreQuietForACircuit() throws Exception {
         Rounds rounds = new Rounds(1, Duration.ofSeconds(1));
-        Side.Work compiling = turn -> {
-            if (turn.length().equals(rounds.each())) {
-                events.add("turn");
+        Side.Work compiling = slot -> {
+            if (slot.length().equals(rounds.each())) {
+                events.add("slot");
             }
             double micros = events.size() < 5 ? 500 : 990;
             return Sample.of(Map.of(Figure.CPU, 1.0, Figure.CPU_WITHOUT_COMPILERS, micros));
@@ -54,14 +54,14 @@ class ContestTest {
         List<Series> results =
                 new Contest(rounds, () -> 0, failures::add).play(List.of(new Side("a", compiling)), Duration.ZERO);
 
-        assertThat(events).hasSize(4 + Turn.CIRCUIT + 1);
+        assertThat(events).hasSize(4 + TimeSlot.CIRCUIT + 1);
         assertThat(results.get(0).values(Figure.CPU_WITHOUT_COMPILERS).rounds()).containsExactly(990.0);
     }
 
     @Test
     void playCold_letsNoSideWorkBeforeItsFirstRound() throws Exception {
-        Side.Work counted = turn -> {
-            events.add("turn" + turn.number());
+        Side.Work counted = slot -> {
+            events.add("slot" + slot.number());
             return Sample.of(Map.of(Figure.RATE, (double) events.size()));
         };
 
@@ -81,16 +81,16 @@ class ContestTest {
     }
 
     private Side side(String name) {
-        return new Side(name, turn -> {
-            if (turn.length().equals(ROUND)) {
-                events.add(name + turn.number());
+        return new Side(name, slot -> {
+            if (slot.length().equals(ROUND)) {
+                events.add(name + slot.number());
             }
             return Sample.of(Map.of(Figure.RATE, (double) events.size()));
         });
     }
 
     private static Side throwing(Exception failure) {
-        return new Side("x", turn -> {
+        return new Side("x", slot -> {
             throw failure;
         });
     }

@@ -28,7 +28,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** What all lanes of one member share. */
-public final class LaneContext {
+public final class LaneServices {
     /** The bytes of shards to claim or hand over in one iteration: about 2,000 leases. */
     private static final int MOVE_LIMIT = 256 << 10;
 
@@ -60,7 +60,7 @@ public final class LaneContext {
     private long newestRingVersion;
     private final Set<Future<?>> largeHandovers = new HashSet<>();
 
-    public LaneContext(
+    public LaneServices(
             LockPorts ports,
             SharedRing ring,
             LockSettings settings,

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param cases by their simple names
  */
-record SealedShape(Map<String, RecordShape> cases) implements Shape {
+record SealedInterfaceShape(Map<String, RecordShape> cases) implements Shape {
     static final String TYPE = "type";
 
     @Override

@@ -12,13 +12,13 @@ import java.util.stream.Collectors;
  * Brings each {@link BreakNote} to the histories of all members. It is sent after the owner's
  * reply, so the owner has recorded the leases, and no command or commit needs to carry it.
  */
-public final class BreakNotes {
+public final class BreakNoteBroadcast {
     private static final String TOPIC = "broken";
 
     private final Surveys surveys;
     private final LeaseHistory history;
 
-    BreakNotes(Surveys surveys, LeaseHistory history) {
+    BreakNoteBroadcast(Surveys surveys, LeaseHistory history) {
 
         this.surveys = surveys;
         this.history = history;

@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-final class CallIntakeTest {
+final class RequestPacerTest {
     private final ManualTime time = new ManualTime();
     private boolean awaitsOwner;
-    private final CallIntake intake = new CallIntake(time, () -> awaitsOwner, LockFailures::saturated);
+    private final RequestPacer pacer = new RequestPacer(time, () -> awaitsOwner, LockFailures::saturated);
     private final List<String> run = new ArrayList<>();
 
     private void take(String op, String id) {
-        intake.submit("lock." + op, JsonObject.of("lock", "L", "leaseId", id), () -> run.add(op + " " + id));
+        pacer.submit("lock." + op, JsonObject.of("lock", "L", "leaseId", id), () -> run.add(op + " " + id));
     }
 
     @Test
@@ -26,7 +26,7 @@ final class CallIntakeTest {
         IntStream.range(0, 2_000).forEach(i -> take("acquire", "a" + i));
         take("release", "a1999");
         take("renew", "other");
-        intake.afterQueued(() -> run.add("close"));
+        pacer.afterQueued(() -> run.add("close"));
         time.settle();
         assertThat(run).hasSize(513).endsWith("acquire a511", "renew other");
 
@@ -42,7 +42,7 @@ final class CallIntakeTest {
     void healthCheck_passesABurst() {
         IntStream.range(0, 2_000).forEach(i -> take("acquire", "a" + i));
 
-        intake.submit("cluster.health", JsonObject.of(), () -> run.add("health"));
+        pacer.submit("cluster.health", JsonObject.of(), () -> run.add("health"));
 
         assertThat(run).endsWith("acquire a511", "health");
     }

@@ -17,7 +17,7 @@ import java.util.function.Function;
  * one iteration, and the others queue. It follows the ordering rule (see the page Architecture).
  * Renewals, releases and health checks that pass the queue do not count toward the limit.
  */
-final class CallIntake {
+final class RequestPacer {
     private static final int ITERATION_LIMIT = 512;
     /** The same while an owner is silent. New requests could only queue, and the failover needs the loop. */
     private static final int FAILOVER_LIMIT = 16;
@@ -31,7 +31,7 @@ final class CallIntake {
     private final Map<String, Integer> queuedByLease = new HashMap<>();
 
     /** @param refusal creates the error for a request that finds the queue full */
-    CallIntake(Timers timers, BooleanSupplier awaitsOwner, Function<String, OperationFailure> refusal) {
+    RequestPacer(Timers timers, BooleanSupplier awaitsOwner, Function<String, OperationFailure> refusal) {
         this.refusal = refusal;
         this.pacer = new Pacer(timers, () -> awaitsOwner.getAsBoolean() ? FAILOVER_LIMIT : ITERATION_LIMIT);
     }

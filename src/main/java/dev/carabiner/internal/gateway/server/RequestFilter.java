@@ -46,7 +46,7 @@ import java.util.regex.Pattern;
  * <p>The router must not look at a path before these checks. It would answer a target such as
  * {@code /%zz} in its own form, and log a stack trace each time.
  */
-final class EntryChecks {
+final class RequestFilter {
     /** In bytes. Ring keys in the target have no length limit of their own. */
     static final int REQUEST_LINE_LIMIT = 16 << 10;
 
@@ -77,7 +77,7 @@ final class EntryChecks {
     /** The connections of the member's own server; empty in the server of an application. */
     private final Optional<ConnectionLimiter> own;
 
-    EntryChecks(
+    RequestFilter(
             GatewaySettings settings,
             ClientRates rates,
             ResponseBudget budget,
@@ -259,10 +259,10 @@ final class EntryChecks {
     private static void requireLocal(HttpServerRequest request, ClientSide client) {
         SocketAddress reached = request.connection().localAddress();
         if (TrustedProxies.isForwardedFromElsewhere(request.headers())
-                || client.address().filter(EntryChecks::isElsewhere).isPresent()
+                || client.address().filter(RequestFilter::isElsewhere).isPresent()
                 || Optional.ofNullable(reached)
                         .map(SocketAddress::hostAddress) // A domain socket has none.
-                        .filter(EntryChecks::isElsewhere)
+                        .filter(RequestFilter::isElsewhere)
                         .isPresent()) {
             throw new OperationFailure(
                     ErrorCode.FORBIDDEN,

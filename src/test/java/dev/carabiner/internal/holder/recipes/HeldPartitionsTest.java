@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-final class PartitionRunsTest {
+final class HeldPartitionsTest {
     private static final PartitionHandler UNSTOPPABLE = new PartitionHandler() {
         @Override
         public Future<Void> start(int partition, Lease lease) {
@@ -37,7 +37,7 @@ final class PartitionRunsTest {
         Future<Lease> lease =
                 new HolderLocks(holder, new JsonLink(this::grant), "me").acquire("work/0", LockOptions.defaults());
         holder.passMillis(10);
-        PartitionRuns runs = new PartitionRuns(holder, new HandlerCalls(holder, this), UNSTOPPABLE);
+        HeldPartitions runs = new HeldPartitions(holder, new HandlerCalls(holder, this), UNSTOPPABLE);
         Future<LeasedRun.Outcome> outcome = runs.run(0, (HolderLease) lease.result(), ended -> {});
         holder.passMillis(10);
 

@@ -7,7 +7,7 @@ import java.util.logging.LogManager;
  * soon as the process is told to stop, while a member that hands over its work still has something
  * to log. Public for {@code java.util.logging}, which finds it by name.
  */
-public final class LastingLogs extends LogManager {
+public final class LoggingUntilExit extends LogManager {
     /**
      * Does nothing. The JDK calls this only at shutdown and when it reads a first configuration.
      */

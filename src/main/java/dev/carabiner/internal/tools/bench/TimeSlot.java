@@ -8,7 +8,7 @@ import java.time.Duration;
  *
  * @param number rises from round to round, and decides where the callers are
  */
-record Turn(int number, Duration length) {
+record TimeSlot(int number, Duration length) {
     /** After so many turns, each of three members has had the callers. */
     static final int CIRCUIT = 4;
 
@@ -21,8 +21,8 @@ record Turn(int number, Duration length) {
         return place == Place.LEADER || members == 1 ? leader : (leader + 1 + number / 2 % (members - 1)) % members;
     }
 
-    /** Returns the same turn with the callers at that place. */
-    Turn at(Place place) {
-        return new Turn(2 * number + (place == Place.LEADER ? 0 : 1), length);
+    /** Returns the same time slot with the callers at that place. */
+    TimeSlot at(Place place) {
+        return new TimeSlot(2 * number + (place == Place.LEADER ? 0 : 1), length);
     }
 }

@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** The partitions of one participant, each from the grant of its lease to the release. */
-final class PartitionRuns {
+final class HeldPartitions {
     private static final int ATTEMPT_LIMIT = 6;
 
     private final LeasedRun.Ports ports;
@@ -36,7 +36,7 @@ final class PartitionRuns {
     private record Run(LeasedRun work, HolderLease lease) {}
 
     /** Must be called on the context on which the handler is to run. */
-    PartitionRuns(HolderContext context, HandlerCalls calls, PartitionHandler handler) {
+    HeldPartitions(HolderContext context, HandlerCalls calls, PartitionHandler handler) {
         this.ports = new LeasedRun.Ports(
                 "partition",
                 handler instanceof ThreadedHandler

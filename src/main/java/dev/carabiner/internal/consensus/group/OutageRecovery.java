@@ -33,7 +33,7 @@ import java.util.function.Consumer;
  * <p>A leader assumes an outage unless it knows that the group served a moment ago, and that most
  * voters have run since then.
  */
-public final class Resumption {
+public final class OutageRecovery {
     /** A first generation refuses all entries until its opening entry is applied again. */
     private static final Duration RETRY_DELAY = Duration.ofMillis(20);
 
@@ -55,7 +55,7 @@ public final class Resumption {
     /** @param parent the last entry before the term in which the seat leads */
     private record Attempt(Seat seat, Version parent) {}
 
-    public Resumption(VoterPlan plan, ConsensusEnvironment environment, TokenFloor floor) {
+    public OutageRecovery(VoterPlan plan, ConsensusEnvironment environment, TokenFloor floor) {
         this.plan = plan;
         this.environment = environment;
         this.floor = floor;

@@ -5,11 +5,11 @@ import java.util.Deque;
 
 /**
  * The messages of one key that are not settled: those that were sent, all to one member, and those
- * that wait for them. A lane creates a stream only if the key has messages in flight when the lane
- * sorts them by key, as at a change of the ring. The stream ends with its last message. Only the
+ * that wait for them. A lane creates a backlog only if the key has messages in flight when the lane
+ * sorts them by key, as at a change of the ring. The backlog ends with its last message. Only the
  * context of the lane changes it.
  */
-final class KeyedStream<R> {
+final class KeyBacklog<R> {
     final Id id;
     /** The member to which the messages in {@link #sent} went. */
     String target;
@@ -22,7 +22,7 @@ final class KeyedStream<R> {
 
     record Id(String address, String key) {}
 
-    KeyedStream(Id id, String target) {
+    KeyBacklog(Id id, String target) {
         this.id = id;
         this.target = target;
     }
@@ -53,7 +53,7 @@ final class KeyedStream<R> {
 
     /** Adds a message that is being sent, or was sent. */
     void add(InFlightMessage<R> call) {
-        call.stream = this;
+        call.backlog = this;
         sent.add(call);
     }
 }

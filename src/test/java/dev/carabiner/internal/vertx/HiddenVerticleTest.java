@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests what this class relies on in Vert.x: how it lists, and stops, a verticle that is starting. */
-final class UnlistedVerticleTest {
+final class HiddenVerticleTest {
     private final Vertx vertx = Vertx.vertx();
     private final List<String> events = new CopyOnWriteArrayList<>();
     private final Promise<Void> starting = Promise.promise();
@@ -42,7 +42,7 @@ final class UnlistedVerticleTest {
     @Test
     void close_ofVertx_stopsItAfterTheHooksAndBeforeItsConsumers() {
         started.complete();
-        var unused = await(UnlistedVerticle.deploy(vertx, verticle));
+        var unused = await(HiddenVerticle.deploy(vertx, verticle));
         assertThat(vertx.deploymentIDs()).isEmpty();
         Contexts.onClose(vertx, done -> vertx.timer(1).onComplete(later -> {
             events.add("hook");
@@ -56,7 +56,7 @@ final class UnlistedVerticleTest {
 
     @Test
     void close_ofVertxWhoseHooksOutlastTheStart_stopsIt() {
-        Future<UnlistedVerticle> deployed = UnlistedVerticle.deploy(vertx, verticle);
+        Future<HiddenVerticle> deployed = HiddenVerticle.deploy(vertx, verticle);
         await(starting.future());
         Contexts.onClose(vertx, done -> {
             started.complete();
@@ -72,7 +72,7 @@ final class UnlistedVerticleTest {
     void undeploy_stopsItOnceAndEndsItsConsumers() {
         started.complete();
 
-        await(await(UnlistedVerticle.deploy(vertx, verticle)).undeploy());
+        await(await(HiddenVerticle.deploy(vertx, verticle)).undeploy());
 
         assertThatThrownBy(() -> await(vertx.eventBus().request("echo", ""))).hasMessageContaining("No handlers");
         await(vertx.close());
@@ -83,7 +83,6 @@ final class UnlistedVerticleTest {
     void deploy_whoseStartFails_saysWhy() {
         started.fail("no port");
 
-        assertThatThrownBy(() -> await(UnlistedVerticle.deploy(vertx, verticle)))
-                .hasMessageContaining("no port");
+        assertThatThrownBy(() -> await(HiddenVerticle.deploy(vertx, verticle))).hasMessageContaining("no port");
     }
 }

@@ -12,7 +12,7 @@ import io.vertx.core.buffer.Buffer;
  * though only a lagging follower needs it again, and the garbage collector copies it several times
  * meanwhile. So {@link #pack} shrinks it from nine objects to two.
  */
-public final class SeatEntry implements LogEntry, LogEntry.LogEntryBuilder {
+public final class RaftLogEntry implements LogEntry, LogEntry.LogEntryBuilder {
     private static final long serialVersionUID = 1L;
     private static final Operation NOTHING = new Operation.NoOp();
 
@@ -27,7 +27,7 @@ public final class SeatEntry implements LogEntry, LogEntry.LogEntryBuilder {
 
     /** Returns about how much memory the operation of an entry takes, without unpacking it. */
     public static int bytes(LogEntry entry) {
-        return entry instanceof SeatEntry own && own.operation instanceof byte[] packed
+        return entry instanceof RaftLogEntry own && own.operation instanceof byte[] packed
                 ? packed.length
                 : OperationCodec.bytes((Operation) entry.getOperation());
     }
@@ -61,25 +61,25 @@ public final class SeatEntry implements LogEntry, LogEntry.LogEntryBuilder {
     }
 
     @Override
-    public SeatEntry setIndex(long next) {
+    public RaftLogEntry setIndex(long next) {
         index = next;
         return this;
     }
 
     @Override
-    public SeatEntry setTerm(int next) {
+    public RaftLogEntry setTerm(int next) {
         term = next;
         return this;
     }
 
     @Override
-    public SeatEntry setOperation(Object next) {
+    public RaftLogEntry setOperation(Object next) {
         operation = next;
         return this;
     }
 
     @Override
-    public SeatEntry build() {
+    public RaftLogEntry build() {
         return this;
     }
 

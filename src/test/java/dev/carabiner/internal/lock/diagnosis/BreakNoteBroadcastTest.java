@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests who learns why a lease was broken, on three members, of which {@code m1} owns the lock. */
-final class BreakNotesTest {
+final class BreakNoteBroadcastTest {
     private static final Principal ADMIN = new Principal("ops", true);
 
     private final LockTestCluster cluster = new LockTestCluster();

@@ -14,10 +14,10 @@ import javax.net.ssl.TrustManagerFactory;
  * TLS options of a client that read their files again for each handshake, so that certificates can
  * be renewed under it. Vert.x loads them on a worker, and caches the result for equal options.
  */
-public final class RereadTls {
-    private static final System.Logger LOG = System.getLogger(RereadTls.class.getName());
+public final class ReloadingTlsOptions {
+    private static final System.Logger LOG = System.getLogger(ReloadingTlsOptions.class.getName());
 
-    private RereadTls() {}
+    private ReloadingTlsOptions() {}
 
     /** Calls the reader now, and later on workers. */
     public static Trust trust(Supplier<TrustOptions> reader) {

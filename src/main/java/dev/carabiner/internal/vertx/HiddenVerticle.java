@@ -16,14 +16,14 @@ import io.vertx.core.Vertx;
  * the verticle is to stop. Vert.x waits for its close hooks before it stops any verticle, so a hook
  * is early enough.
  */
-public final class UnlistedVerticle extends VerticleBase implements Verticles.OfTheService {
+public final class HiddenVerticle extends VerticleBase implements Verticles.OfTheService {
     private final Deployable verticle;
     private final Promise<Void> running = Promise.promise();
     private final Promise<Void> toBeListed = Promise.promise();
     private final Promise<String> listed = Promise.promise();
     private final Closeable hook = done -> list().<Void>mapEmpty().onComplete(done);
 
-    private UnlistedVerticle(Deployable verticle) {
+    private HiddenVerticle(Deployable verticle) {
         this.verticle = verticle;
     }
 
@@ -31,13 +31,13 @@ public final class UnlistedVerticle extends VerticleBase implements Verticles.Of
      * Starts the verticle, as a child of no other. Responds on the caller's context. May never
      * respond if Vert.x closes during the start.
      */
-    public static Future<UnlistedVerticle> deploy(Vertx vertx, Deployable verticle) {
-        UnlistedVerticle unlisted = new UnlistedVerticle(verticle);
+    public static Future<HiddenVerticle> deploy(Vertx vertx, Deployable verticle) {
+        HiddenVerticle hidden = new HiddenVerticle(verticle);
         return CallerPromise.call(vertx, Contexts.create(vertx), () -> {
-            vertx.deployVerticle(unlisted)
-                    .onComplete(unlisted.listed)
-                    .onComplete(id -> unlisted.running.tryComplete(), unlisted.running::tryFail);
-            return unlisted.running.future().map(unlisted);
+            vertx.deployVerticle(hidden)
+                    .onComplete(hidden.listed)
+                    .onComplete(id -> hidden.running.tryComplete(), hidden.running::tryFail);
+            return hidden.running.future().map(hidden);
         });
     }
 
