@@ -39,7 +39,7 @@ final class InstancePool {
     InstancePool(EntityOptions options, EntityHost.Ports ports) {
         this.ports = ports;
         this.rooms = new InstanceLimit(options.maxInstances());
-        this.log = new TroubleLog(ports.timers());
+        this.log = new TroubleLog(ports.timers(), ports.ticker()::nanoTime);
         this.steps = new OpenSteps(ports, log);
         this.maxWaiting = options.maxWaiting();
         this.idleNanos = TimeUnit.NANOSECONDS.convert(options.idleTime());

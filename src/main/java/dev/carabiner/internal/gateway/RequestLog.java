@@ -1,26 +1,22 @@
 package dev.carabiner.internal.gateway;
 
 import dev.carabiner.ErrorCode;
+import dev.carabiner.internal.base.timing.LogRate;
 import dev.carabiner.internal.base.trace.RequestId;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
+import java.time.Duration;
 
 /**
  * Logs one line for each request, at DEBUG. Requests that fail because of the cluster or a bug are
- * logged at INFO. Without a majority that is every request, so at most {@value #LOUD_A_SECOND}
+ * logged at INFO. Without a majority that is every request, so at most {@value #INFO_LINE_LIMIT}
  * lines a second are logged at INFO, and the rest at DEBUG.
  */
 final class RequestLog {
     private static final Logger LOG = System.getLogger(RequestLog.class.getName());
-    private static final int LOUD_A_SECOND = 10;
-    private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final int INFO_LINE_LIMIT = 10;
 
-    // Written from any context; a race costs or adds a line at most.
-    private final AtomicLong secondNanos = new AtomicLong(System.nanoTime() - SECOND_NANOS);
-    private final AtomicInteger loud = new AtomicInteger();
+    private final LogRate infoRate = new LogRate(INFO_LINE_LIMIT, Duration.ofSeconds(1));
 
     void succeeded(RequestId request, Gateway gateway, String op, long nanos) {
         if (LOG.isLoggable(Level.DEBUG)) {
@@ -36,7 +32,7 @@ final class RequestLog {
 
     void failed(RequestId request, Gateway gateway, String op, long nanos, ErrorCode code, String message) {
         boolean wrong = code == ErrorCode.UNAVAILABLE || code == ErrorCode.INTERNAL;
-        Level level = wrong && mayBeLoud() ? Level.INFO : Level.DEBUG;
+        Level level = wrong && infoRate.allows(System.nanoTime()) ? Level.INFO : Level.DEBUG;
         if (LOG.isLoggable(level)) {
             LOG.log(
                     level,
@@ -48,15 +44,6 @@ final class RequestLog {
                     code.label(),
                     message);
         }
-    }
-
-    private boolean mayBeLoud() {
-        long now = System.nanoTime();
-        if (now - secondNanos.get() >= SECOND_NANOS) {
-            secondNanos.set(now);
-            loud.set(0);
-        }
-        return loud.incrementAndGet() <= LOUD_A_SECOND;
     }
 
     /** As text, because the log would add digit grouping to a number. */

@@ -1,21 +1,18 @@
 package dev.carabiner.internal.mesh;
 
+import dev.carabiner.internal.base.timing.RepeatedLines;
 import dev.carabiner.internal.ports.Ticker;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
 
-/** Logs each reason for a refusal once a minute at most, and a limited number of reasons. */
+/** Logs the first different reasons for refusals in each minute. */
 final class RefusalLog {
     private static final Logger LOG = System.getLogger(Mesh.class.getName());
-    private static final long MINUTE_NANOS = Duration.ofMinutes(1).toNanos();
     private static final int MAX_REASONS = 20;
     private static final int MAX_LENGTH = 500;
 
     private final Ticker ticker;
-    private final Map<String, Long> logged = new HashMap<>();
+    private final RepeatedLines<String> reasons = new RepeatedLines<>(MAX_REASONS);
 
     RefusalLog(Ticker ticker) {
         this.ticker = ticker;
@@ -30,9 +27,7 @@ final class RefusalLog {
     /** @param text may come from an unknown peer */
     void log(String text) {
         String reason = oneLine(text);
-        long now = ticker.nanoTime();
-        logged.values().removeIf(at -> now - at > MINUTE_NANOS);
-        if (logged.size() < MAX_REASONS && logged.putIfAbsent(reason, now) == null) {
+        if (reasons.isNew("refusal", reason, ticker.nanoTime())) {
             LOG.log(Level.WARNING, "mesh: refused: {0}", reason);
         }
     }

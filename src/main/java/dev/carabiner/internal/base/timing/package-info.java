@@ -1,6 +1,6 @@
 /**
  * Timing that several packages share: how long to wait before the next attempt, how long for a
- * response, and when a peer counts as gone.
+ * response, when a peer counts as gone, and how often a log may repeat itself.
  *
  * <p>May use {@code dev.carabiner}, the timers of {@code ports}, and futures of Vert.x.
  *

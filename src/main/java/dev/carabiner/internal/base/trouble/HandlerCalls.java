@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -56,10 +57,10 @@ public final class HandlerCalls {
     }
 
     /** @param holder stands for the member or client whose leases the handler runs under */
-    public HandlerCalls(Timers timers, Object holder) {
+    public HandlerCalls(Timers timers, LongSupplier clock, Object holder) {
         this.timers = timers;
         this.holder = holder;
-        this.log = new TroubleLog(timers);
+        this.log = new TroubleLog(timers, clock);
     }
 
     /** Whether a method of any handler of this holder is running on this thread. */

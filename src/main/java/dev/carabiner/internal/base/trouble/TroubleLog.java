@@ -1,15 +1,13 @@
 package dev.carabiner.internal.base.trouble;
 
+import dev.carabiner.internal.base.timing.RepeatedLines;
 import dev.carabiner.internal.ports.Timers;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,12 +20,9 @@ public final class TroubleLog {
     /** A call of a handler counts as hung after this time. */
     public static final Duration HUNG_TIMEOUT = Duration.ofSeconds(30);
 
-    private static final Duration SUMMARY_INTERVAL = Duration.ofMinutes(1);
-
     /** Beyond so many kinds, all further causes of one text are one kind. */
     private static final int KIND_LIMIT = 16;
 
-    private static final int EXAMPLE_LIMIT = 5;
     private static final int CAUSE_DEPTH_LIMIT = 8;
 
     /** Different bugs are thrown at the same place in these. */
@@ -36,19 +31,15 @@ public final class TroubleLog {
     private static final Logger LOG = System.getLogger(TroubleLog.class.getName());
 
     private final Timers timers;
-
-    /** The kinds that have occurred in their last interval. */
-    private final Map<Kind, Repeats> recent = new HashMap<>();
+    private final LongSupplier clock;
+    private final RepeatedLines<Kind> repeats = new RepeatedLines<>(1);
 
     private record Kind(String text, String origin) {}
 
-    private static final class Repeats {
-        final Set<String> examples = new LinkedHashSet<>();
-        long count;
-    }
-
-    public TroubleLog(Timers timers) {
+    /** @param clock the nanoseconds of the clock that the timers follow */
+    public TroubleLog(Timers timers, LongSupplier clock) {
         this.timers = timers;
+        this.clock = clock;
     }
 
     /**
@@ -58,17 +49,13 @@ public final class TroubleLog {
      * @param subject what the warning is about, such as a partition; must be printable
      */
     public void warn(String text, String subject, @Nullable Throwable cause) {
+        long nowNanos = clock.getAsLong();
+        summarize(nowNanos);
         Kind own = new Kind(text, cause == null ? "" : origin(cause));
-        Kind kind = recent.size() < KIND_LIMIT || recent.containsKey(own) ? own : new Kind(text, "");
-        Repeats repeats = recent.get(kind);
-        if (repeats == null) {
+        Kind kind = repeats.kinds().size() < KIND_LIMIT || repeats.kinds().contains(own) ? own : new Kind(text, "");
+        if (repeats.isNew(kind, subject, nowNanos)) {
             LOG.log(Level.WARNING, text.replace("{}", subject), cause);
-            countRepeats(kind);
-        } else {
-            repeats.count++;
-            if (repeats.examples.size() < EXAMPLE_LIMIT) {
-                repeats.examples.add(subject);
-            }
+            summarizeLater();
         }
     }
 
@@ -91,21 +78,18 @@ public final class TroubleLog {
                         .orElse("");
     }
 
-    private void countRepeats(Kind kind) {
-        Repeats repeats = new Repeats();
-        recent.put(kind, repeats);
-        timers.after(SUMMARY_INTERVAL, () -> {
-            recent.remove(kind);
-            if (repeats.count > 0) {
-                LOG.log(Level.WARNING, summary(kind, repeats));
-                countRepeats(kind);
-            }
-        });
+    private void summarizeLater() {
+        timers.after(RepeatedLines.INTERVAL, () -> summarize(clock.getAsLong()));
     }
 
-    private static String summary(Kind kind, Repeats repeats) {
-        return kind.text().replace("{}", String.join("; ", repeats.examples)) + " (" + repeats.count
-                + " more of this kind in the last minute" + (kind.origin().isEmpty() ? "" : ": " + kind.origin())
-                + ")";
+    private void summarize(long nowNanos) {
+        for (RepeatedLines.Summary<Kind> due : repeats.summaries(nowNanos)) {
+            String origin = due.kind().origin();
+            LOG.log(
+                    Level.WARNING,
+                    due.kind().text().replace("{}", String.join("; ", due.examples())) + " (" + due.count()
+                            + " more of this kind in the last minute" + (origin.isEmpty() ? "" : ": " + origin) + ")");
+            summarizeLater();
+        }
     }
 }

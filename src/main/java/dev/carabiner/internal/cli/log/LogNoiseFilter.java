@@ -1,5 +1,6 @@
 package dev.carabiner.internal.cli.log;
 
+import dev.carabiner.internal.base.timing.RepeatedLines;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -7,6 +8,7 @@ import java.util.logging.Filter;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
+import java.util.regex.Pattern;
 
 /**
  * Suppresses library warnings about normal events, and log entries for failures that the library
@@ -51,16 +53,25 @@ public final class LogNoiseFilter implements Filter {
 
     private static final String OURS = "dev.carabiner.";
 
-    // Used by one thread at a time: see RepeatedWarnings.
-    private final RepeatedWarnings repeated = new RepeatedWarnings();
+    /** Numbers, addresses, and ids in hexadecimal digits. */
+    private static final Pattern CHANGING = Pattern.compile("[0-9a-fA-F-]*[0-9][0-9a-fA-F-]*");
+
+    /** How many warnings of one kind are printed, because they may be about as many members. */
+    private static final int VARIANT_LIMIT = 10;
+
+    // A handler of java.util.logging asks its filter about one record at a time.
+    private final RepeatedLines<Kind> repeated = new RepeatedLines<>(VARIANT_LIMIT);
+
+    /** Warnings that are equal but for numbers and ids, such as one for each message to a member that is gone. */
+    private record Kind(String logger, Level level, String pattern) {}
 
     /** The count of entries that were not printed. */
     private static final class Summary extends LogRecord {
         private static final long serialVersionUID = 1L;
 
-        Summary(RepeatedWarnings.Repeated entries) {
-            super(entries.level(), entries.count() + " more like this: " + entries.text());
-            setLoggerName(entries.logger());
+        Summary(RepeatedLines.Summary<Kind> due) {
+            super(due.kind().level(), due.count() + " more like this: " + due.last());
+            setLoggerName(due.kind().logger());
         }
     }
 
@@ -74,12 +85,17 @@ public final class LogNoiseFilter implements Filter {
         long now = System.nanoTime();
         // Any entry brings the counts that are due. So this needs no thread, and a log without
         // entries has no counts either.
-        repeated.due(now).forEach(entries -> Logger.getLogger(entries.logger()).log(new Summary(entries)));
+        repeated.summaries(now)
+                .forEach(due -> Logger.getLogger(due.kind().logger()).log(new Summary(due)));
         if (NOISE.stream().anyMatch(noise -> noise.is(logger, message))) {
             return false;
         }
-        boolean othersWarning = entry.getLevel().intValue() >= Level.WARNING.intValue() && !logger.startsWith(OURS);
-        return !othersWarning || repeated.isNew(logger, entry.getLevel(), text(entry, message), now);
+        if (entry.getLevel().intValue() < Level.WARNING.intValue() || logger.startsWith(OURS)) {
+            return true;
+        }
+        String text = text(entry, message);
+        return repeated.isNew(
+                new Kind(logger, entry.getLevel(), CHANGING.matcher(text).replaceAll("0")), text, now);
     }
 
     /** Everything that tells one entry from another. */

@@ -1,8 +1,8 @@
 /**
  * The log of a process that runs a command.
  *
- * <p>May use {@code base.log}, {@code config}, {@code base.text}, {@code base.trace} and
- * {@code cli.terminal}.
+ * <p>May use {@code base.timing}, {@code base.log}, {@code config}, {@code base.text},
+ * {@code base.trace} and {@code cli.terminal}.
  *
  * <p>Entry class: {@link ProcessLog}.
  *

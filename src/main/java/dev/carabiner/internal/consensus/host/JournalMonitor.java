@@ -1,6 +1,6 @@
 package dev.carabiner.internal.consensus.host;
 
-import dev.carabiner.internal.base.timing.WarningRate;
+import dev.carabiner.internal.base.timing.LogRate;
 import dev.carabiner.internal.consensus.journal.JournalListener;
 import dev.carabiner.internal.ports.JournalStats;
 import java.lang.System.Logger;
@@ -23,7 +23,7 @@ final class JournalMonitor implements JournalListener {
     private final AtomicLongArray syncs = new AtomicLongArray(JournalStats.SYNC_BOUNDS.size() + 1);
     private final AtomicLong syncNanos = new AtomicLong();
     private final AtomicLong failures = new AtomicLong();
-    private final WarningRate warnings = new WarningRate(System.nanoTime());
+    private final LogRate warnings = LogRate.onceAMinute();
     private volatile long bytes;
     private volatile Optional<String> failure = Optional.empty();
 
@@ -41,7 +41,7 @@ final class JournalMonitor implements JournalListener {
         syncs.incrementAndGet(bucket);
         syncNanos.addAndGet(nanos);
         bytes = fileBytes;
-        if (nanos >= SLOW_SYNC.toNanos() && warnings.isDue(System.nanoTime())) {
+        if (nanos >= SLOW_SYNC.toNanos() && warnings.allows(System.nanoTime())) {
             LOG.log(
                     Level.WARNING,
                     "data.dir: a sync in {0} took {1} ms (expected: less than 100 ms); a leader on so slow a disk"

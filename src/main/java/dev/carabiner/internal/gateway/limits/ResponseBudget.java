@@ -1,6 +1,6 @@
 package dev.carabiner.internal.gateway.limits;
 
-import dev.carabiner.internal.base.timing.WarningRate;
+import dev.carabiner.internal.base.timing.LogRate;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Comparator;
@@ -24,7 +24,7 @@ public final class ResponseBudget {
     private final long limitBytes;
     private final LongSupplier clock;
     private final Runnable onSlowReaderClosed;
-    private final WarningRate warnings;
+    private final LogRate warnings = LogRate.onceAMinute();
     private final AtomicLong usedBytes = new AtomicLong();
     private final Set<UnsentBytes> readers = ConcurrentHashMap.newKeySet();
 
@@ -38,7 +38,6 @@ public final class ResponseBudget {
         this.limitBytes = limitBytes;
         this.clock = clock;
         this.onSlowReaderClosed = onSlowReaderClosed;
-        this.warnings = new WarningRate(clock.getAsLong());
     }
 
     /**
@@ -105,7 +104,7 @@ public final class ResponseBudget {
 
     private void report(long nowNanos) {
         onSlowReaderClosed.run();
-        if (warnings.isDue(nowNanos)) {
+        if (warnings.allows(nowNanos)) {
             LOG.log(
                     Level.WARNING,
                     "unsent responses exceed their share of the heap, " + (limitBytes >> 20)

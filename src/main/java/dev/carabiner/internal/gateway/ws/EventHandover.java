@@ -1,6 +1,6 @@
 package dev.carabiner.internal.gateway.ws;
 
-import dev.carabiner.internal.base.timing.WarningRate;
+import dev.carabiner.internal.base.timing.LogRate;
 import dev.carabiner.internal.protocol.LockEvents;
 import dev.carabiner.internal.vertx.Contexts;
 import io.vertx.core.Context;
@@ -21,7 +21,7 @@ public final class EventHandover {
 
     private final long limit;
     private final AtomicLong waiting = new AtomicLong();
-    private final WarningRate warnings = new WarningRate(System.nanoTime());
+    private final LogRate warnings = LogRate.onceAMinute();
 
     /** Returns a handover that may use a sixteenth of the heap. */
     public static EventHandover ofHeap() {
@@ -35,7 +35,7 @@ public final class EventHandover {
     /** Runs {@code send} on the context, unless the event is dropped. */
     void pass(Context context, String event, Runnable send) {
         if (waiting.get() >= limit && !event.equals(LockEvents.LOST)) {
-            if (warnings.isDue(System.nanoTime())) {
+            if (warnings.allows(System.nanoTime())) {
                 LOG.log(Level.WARNING, "dropping events for watchers: " + limit + " are waiting for the gateways");
             }
             return;

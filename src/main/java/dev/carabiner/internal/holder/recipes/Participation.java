@@ -87,7 +87,7 @@ final class Participation {
         this.ports = ports;
         this.share = new PartitionShare(locks.count());
         this.probation = new Probation(ttl, context.nanoTime());
-        this.alarm = new VacancyAlarm(locks, runs.calls().log(), context.nanoTime());
+        this.alarm = new VacancyAlarm(locks, runs.calls().log());
     }
 
     Future<Void> ready() {

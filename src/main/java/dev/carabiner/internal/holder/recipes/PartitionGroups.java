@@ -99,7 +99,8 @@ public final class PartitionGroups {
         Joined(PartitionLocks names, LockOptions options, PartitionHandler handler) {
             this.names = names;
             this.options = options;
-            this.runs = new HeldPartitions(context, new HandlerCalls(context, PartitionGroups.this), handler);
+            this.runs = new HeldPartitions(
+                    context, new HandlerCalls(context, context::nanoTime, PartitionGroups.this), handler);
             this.participation = new Participation(context, names, options.ttl(), runs, this);
             this.watch = new LeaderWatch(context, link, names.group(), LeaderWatch.Kind.GROUP, this::onGroupChanged);
         }

@@ -33,7 +33,7 @@ public final class ShardLoops implements ShardWork, Closeable {
     public ShardLoops(Context context, PartitionGroups holder, int count, Factory loop) {
         this.context = context;
         Timers timers = new ContextTimers(context);
-        this.calls = new HandlerCalls(timers, holder);
+        this.calls = new HandlerCalls(timers, System::nanoTime, holder);
         this.loops = IntStream.range(0, count)
                 .mapToObj(shard -> loop.create(shard, calls, timers))
                 .toList();

@@ -1,6 +1,6 @@
 package dev.carabiner.internal.holder.recipes;
 
-import dev.carabiner.internal.base.timing.WarningRate;
+import dev.carabiner.internal.base.timing.LogRate;
 import dev.carabiner.internal.base.trouble.TroubleLog;
 import dev.carabiner.internal.protocol.PartitionLocks;
 import java.time.Duration;
@@ -15,13 +15,12 @@ final class VacancyAlarm {
 
     private final PartitionLocks locks;
     private final TroubleLog log;
-    private final WarningRate rate;
+    private final LogRate rate = LogRate.onceAMinute();
     private String cause = UNTAKEN;
 
-    VacancyAlarm(PartitionLocks locks, TroubleLog log, long nowNanos) {
+    VacancyAlarm(PartitionLocks locks, TroubleLog log) {
         this.locks = locks;
         this.log = log;
-        this.rate = new WarningRate(nowNanos);
     }
 
     /** Notes why this participant did not get a partition that was free, since the last check. */
@@ -31,14 +30,14 @@ final class VacancyAlarm {
 
     /** Warns that the members have no room for the place of this participant. */
     void placeRefused(String why, long nowNanos) {
-        if (rate.isDue(nowNanos)) {
+        if (rate.allows(nowNanos)) {
             log.state("cannot take part in the partitions of " + locks.name() + ": " + why);
         }
     }
 
     /** @param vacant the partitions that have been free for {@link #VACANCY_LIMIT} */
     void check(List<Integer> vacant, long nowNanos) {
-        if (!vacant.isEmpty() && rate.isDue(nowNanos)) {
+        if (!vacant.isEmpty() && rate.allows(nowNanos)) {
             log.state(vacant.size() + " of " + locks.count() + " partitions run nowhere, such as "
                     + locks.partition(vacant.get(0)) + ": " + cause);
         }

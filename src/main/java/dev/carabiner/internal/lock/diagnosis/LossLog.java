@@ -1,5 +1,6 @@
 package dev.carabiner.internal.lock.diagnosis;
 
+import dev.carabiner.internal.base.timing.LogRate;
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.protocol.LogValues;
 import dev.carabiner.internal.values.LockName;
@@ -12,8 +13,7 @@ final class LossLog {
     private static final int LINE_LIMIT = 10;
 
     private final LockPorts ports;
-    private long sinceNanos;
-    private int lines;
+    private final LogRate rate = new LogRate(LINE_LIMIT, INTERVAL);
     private long leftOut;
 
     LossLog(LockPorts ports) {
@@ -24,12 +24,7 @@ final class LossLog {
         if (!LOG.isLoggable(System.Logger.Level.INFO)) {
             return;
         }
-        long now = ports.ticker().nanoTime();
-        if (lines == 0 || now - sinceNanos >= INTERVAL.toNanos()) {
-            sinceNanos = now;
-            lines = 0;
-        }
-        if (++lines <= LINE_LIMIT) {
+        if (rate.allows(ports.ticker().nanoTime())) {
             LOG.log(
                     System.Logger.Level.INFO,
                     "lease " + lease.end().label() + ": lock=" + LogValues.quote(lock.value()) + " holder="

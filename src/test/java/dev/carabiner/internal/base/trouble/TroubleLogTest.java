@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 final class TroubleLogTest {
     private final String text = "{} has failed in " + UUID.randomUUID();
     private final ManualHolder time = new ManualHolder();
-    private final TroubleLog log = new TroubleLog(time);
+    private final TroubleLog log = new TroubleLog(time, time::nanoTime);
     private final Warnings warnings = Warnings.open();
 
     @AfterEach

@@ -37,7 +37,7 @@ final class HeldPartitionsTest {
         Future<Lease> lease =
                 new HolderLocks(holder, new JsonLink(this::grant), "me").acquire("work/0", LockOptions.defaults());
         holder.passMillis(10);
-        HeldPartitions runs = new HeldPartitions(holder, new HandlerCalls(holder, this), UNSTOPPABLE);
+        HeldPartitions runs = new HeldPartitions(holder, new HandlerCalls(holder, holder::nanoTime, this), UNSTOPPABLE);
         Future<LeasedRun.Outcome> outcome = runs.run(0, (HolderLease) lease.result(), ended -> {});
         holder.passMillis(10);
 

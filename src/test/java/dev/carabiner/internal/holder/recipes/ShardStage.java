@@ -47,7 +47,10 @@ final class ShardStage {
                     LockOptions.defaults(),
                     this,
                     new ShardLoop.Ports(
-                            locks::acquire, () -> owner, new HandlerCalls((delay, task) -> () -> {}, this), this));
+                            locks::acquire,
+                            () -> owner,
+                            new HandlerCalls((delay, task) -> () -> {}, System::nanoTime, this),
+                            this));
         }
 
         void owns(boolean now) {
