@@ -1,5 +1,6 @@
 package dev.carabiner.config;
 
+import dev.carabiner.internal.base.text.PemBlock;
 import java.io.ByteArrayInputStream;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
@@ -32,7 +33,7 @@ final class PemCertificates {
 
     static List<X509Certificate> all(PemFile file, byte[] content) {
         List<X509Certificate> all = new ArrayList<>();
-        for (PemBlock block : PemBlock.of(file, content)) {
+        for (PemBlock block : file.blocks(content)) {
             if (block.type().equals(TYPE)) {
                 all.add(parsed(file, block));
             }
@@ -47,7 +48,7 @@ final class PemCertificates {
         try {
             return (X509Certificate) CertificateFactory.getInstance("X.509")
                     .generateCertificate(new ByteArrayInputStream(block.bytes()));
-        } catch (CertificateException garbled) {
+        } catch (CertificateException | IllegalArgumentException garbled) {
             throw file.refused("complete X.509 certificates");
         }
     }

@@ -1,9 +1,12 @@
 package dev.carabiner.config;
 
+import dev.carabiner.internal.base.text.PemBlock;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * A PEM file that a setting names.
@@ -33,6 +36,22 @@ public record PemFile(String key, Path path) {
         } catch (IOException unreadable) {
             throw unreadable(unreadable);
         }
+    }
+
+    /** Returns the blocks of the file's content. All but the encrypted ones can be decoded. */
+    List<PemBlock> blocks(byte[] content) {
+        if (content.length > MAX_BYTES) {
+            throw refused("at most " + MAX_BYTES + " bytes");
+        }
+        // Blocks are ASCII, so UTF-16 only adds zeros. Dropping them also reads a file whose parts
+        // have different encodings, as after ">>" in Windows PowerShell.
+        List<PemBlock> blocks = PemBlock.all(new String(content, StandardCharsets.ISO_8859_1).replace("\0", ""));
+        try {
+            blocks.stream().filter(block -> !block.isEncrypted()).forEach(PemBlock::bytes);
+        } catch (IllegalArgumentException garbled) {
+            throw refused("PEM with complete blocks: base64 between BEGIN and END");
+        }
+        return blocks;
     }
 
     /** Returns the exception for a file that could not be read. */

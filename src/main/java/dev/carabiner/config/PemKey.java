@@ -1,5 +1,6 @@
 package dev.carabiner.config;
 
+import dev.carabiner.internal.base.text.PemBlock;
 import java.io.ByteArrayOutputStream;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -28,7 +29,7 @@ final class PemKey {
     private PemKey() {}
 
     static PrivateKey parse(PemFile file, byte[] content) {
-        List<PemBlock> keys = PemBlock.of(file, content).stream()
+        List<PemBlock> keys = file.blocks(content).stream()
                 .filter(block -> block.type().endsWith("PRIVATE KEY"))
                 .toList();
         if (keys.size() != 1) {

@@ -1,5 +1,6 @@
 package dev.carabiner.config;
 
+import dev.carabiner.internal.base.text.PemBlock;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,18 +35,14 @@ public final class RemoteOptions {
 
     /** A setting that is empty, or has PEM, or names a file or a resource with PEM. */
     private record Pem(OptionKey setting, String text) {
-        boolean isInline() {
-            return text.contains("-----BEGIN ");
-        }
-
         /** For messages only. A key in another encoding would be taken for a path. */
         PemFile shown() {
-            boolean isPath = !setting.isSecret() && !isInline() && text.matches("[\\w ./\\\\~-]+");
+            boolean isPath = !setting.isSecret() && !PemBlock.beginsIn(text) && text.matches("[\\w ./\\\\~-]+");
             return new PemFile(setting.path(), Path.of(isPath ? text : Settings.NOT_SHOWN));
         }
 
         byte[] read() {
-            if (isInline()) {
+            if (PemBlock.beginsIn(text)) {
                 return text.getBytes(StandardCharsets.UTF_8);
             }
             try (InputStream in = open()) {

@@ -1,5 +1,6 @@
 package dev.carabiner.config;
 
+import dev.carabiner.internal.base.text.PemBlock;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.PrivateKey;

@@ -1,6 +1,7 @@
 package dev.carabiner.spring;
 
 import dev.carabiner.internal.base.text.FileText;
+import dev.carabiner.internal.base.text.PemBlock;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.io.InputStream;
@@ -13,7 +14,6 @@ import org.springframework.util.ClassUtils;
 /** A property that has PEM text, or the path or {@code classpath:} location of a PEM file. */
 record PemProperty(String name, String value, ResourceLoader resources) {
     private static final int BYTES_LIMIT = 1 << 20;
-    private static final String BEGIN = "-----BEGIN ";
 
     /** Keeps the class loader of this thread, because a thread of the client reads the file again. */
     PemProperty(String name, String value) {
@@ -30,12 +30,12 @@ record PemProperty(String name, String value, ResourceLoader resources) {
 
     private Buffer read(String wanted, Function<PemContent, ?> parse) {
         try {
-            String text = value.contains(BEGIN) ? value : readFile();
+            String text = PemBlock.beginsIn(value) ? value : readFile();
             Object unused = parse.apply(PemContent.of(text));
             return Buffer.buffer(text);
         } catch (IOException | IllegalStateException | IllegalArgumentException unusable) {
             // A key in another encoding would be taken for a path, so neither it nor the cause is shown.
-            String shown = name.equals("cacert") && !value.contains(BEGIN) ? value : "(not shown)";
+            String shown = name.equals("cacert") && !PemBlock.beginsIn(value) ? value : "(not shown)";
             throw new IllegalArgumentException(ClientProperties.PREFIX + "." + name + ": " + shown
                     + " (expected: the path or classpath: location of a readable PEM file with " + wanted + ")"
                     + (unusable instanceof IOException

@@ -1,6 +1,7 @@
 package dev.carabiner.internal.access;
 
 import dev.carabiner.internal.base.text.OwnJson;
+import dev.carabiner.internal.base.text.PemBlock;
 import dev.carabiner.internal.protocol.BadRequests;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
@@ -8,8 +9,6 @@ import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * The keys of an issuer: public keys as PEM, one after another, or a JWKS document. A key that
@@ -17,7 +16,6 @@ import java.util.regex.Pattern;
  * parsed.
  */
 final class JwtKeys {
-    private static final Pattern PEM = Pattern.compile("-----BEGIN ([A-Z ]+)-----([^-]+)-----END \\1-----");
     private static final int WARNING_LIMIT = 20;
 
     private final List<IssuerKey> keys = new ArrayList<>();
@@ -88,9 +86,10 @@ final class JwtKeys {
     }
 
     private void addPem(String text, KeyReader reader) {
-        Matcher blocks = PEM.matcher(text);
-        for (int number = 1; blocks.find(); number++) {
-            add("key " + number, () -> reader.pem(blocks.group(1), blocks.group(2)));
+        int number = 0;
+        for (PemBlock block : PemBlock.all(text)) {
+            number++;
+            add("key " + number, () -> reader.pem(block));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.access;
 
+import dev.carabiner.internal.base.text.PemBlock;
 import dev.carabiner.internal.vertx.SigningKeys;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -83,21 +84,20 @@ record KeyReader(Vertx vertx, List<String> allowed) {
                         || operations.contains("sign"));
     }
 
-    /** Reads a block of a PEM file. */
-    Read pem(String label, String base64) {
+    Read pem(PemBlock block) {
         PublicKey key =
-                switch (label) {
-                    case "PUBLIC KEY" -> publicKey(base64);
-                    case "CERTIFICATE" -> certificate(base64).getPublicKey();
-                    default -> throw new IllegalArgumentException(label + " (expected: PUBLIC KEY or CERTIFICATE)");
+                switch (block.type()) {
+                    case "PUBLIC KEY" -> publicKey(block.body());
+                    case "CERTIFICATE" -> certificate(block.body()).getPublicKey();
+                    default ->
+                        throw new IllegalArgumentException(block.type() + " (expected: PUBLIC KEY or CERTIFICATE)");
                 };
         List<String> algorithms = algorithmsOf(key.getAlgorithm());
         if (algorithms.isEmpty()) {
             throw new IllegalArgumentException(
                     "a key of type " + key.getAlgorithm() + " (expected: one for " + String.join(", ", allowed) + ")");
         }
-        Buffer pem = Buffer.buffer("-----BEGIN PUBLIC KEY-----\n"
-                + Base64.getEncoder().encodeToString(key.getEncoded()) + "\n-----END PUBLIC KEY-----\n");
+        Buffer pem = Buffer.buffer(PemBlock.text("PUBLIC KEY", key.getEncoded()));
         Function<String, JWTAuthOptions> binding = algorithm -> {
             PubSecKeyOptions bound =
                     new PubSecKeyOptions().setAlgorithm(algorithm).setBuffer(pem);

@@ -2,6 +2,7 @@ package dev.carabiner.internal.access;
 
 import dev.carabiner.config.AuthOptions.Jwt;
 import dev.carabiner.internal.base.text.FileText;
+import dev.carabiner.internal.base.text.PemBlock;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -47,7 +48,7 @@ record KeysDownload(Vertx vertx, Jwt options, Duration timeout) {
     }
 
     private static String authorities(String text) {
-        if (!text.contains("-----END CERTIFICATE-----")) {
+        if (PemBlock.all(text).stream().noneMatch(block -> block.type().equals("CERTIFICATE"))) {
             throw new IllegalArgumentException("no certificate (expected: PEM with at least one complete CERTIFICATE)");
         }
         return text;

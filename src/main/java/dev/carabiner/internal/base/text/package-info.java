@@ -1,7 +1,8 @@
 /**
  * Reads and writes values as people write them: {@code 64KiB}, {@code 500ms}, {@link Words} for yes
  * and no; files as editors and templates save them ({@link FileText}, {@link YamlText}); and text
- * as the operating system keeps it ({@link PlatformText}). {@link OwnJson} does the same for JSON.
+ * as the operating system keeps it ({@link PlatformText}). {@link OwnJson} does the same for JSON,
+ * and {@link PemBlock} for PEM.
  *
  * <p>May use the JDK, Vert.x, Jackson and the YAML parser; only {@link YamlText} needs that
  * optional library.

@@ -3,6 +3,7 @@ package dev.carabiner.internal.tools.ca;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import dev.carabiner.config.TlsIdentity;
+import dev.carabiner.internal.base.text.PemBlock;
 import io.netty.util.NetUtil;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -16,7 +17,6 @@ import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -37,8 +37,8 @@ public final class Authority {
     public record Issued(String pem, Instant ends) {
         private static Issued of(PrivateKeyEntry entry) throws GeneralSecurityException {
             return new Issued(
-                    block("CERTIFICATE", entry.getCertificate().getEncoded())
-                            + block("PRIVATE KEY", entry.getPrivateKey().getEncoded()),
+                    PemBlock.text("CERTIFICATE", entry.getCertificate().getEncoded())
+                            + PemBlock.text("PRIVATE KEY", entry.getPrivateKey().getEncoded()),
                     end(entry));
         }
 
@@ -59,7 +59,7 @@ public final class Authority {
         Certificate certificate = CertificateFactory.getInstance("X.509")
                 .generateCertificate(
                         new ByteArrayInputStream(stored.certificatePem().getBytes(US_ASCII)));
-        byte[] encoded = Base64.getMimeDecoder().decode(stored.keyPem().replaceAll("-----.*-----", ""));
+        byte[] encoded = PemBlock.all(stored.keyPem()).get(0).bytes();
         PrivateKey key = KeyFactory.getInstance(certificate.getPublicKey().getAlgorithm())
                 .generatePrivate(new PKCS8EncodedKeySpec(encoded));
         return new Authority(new PrivateKeyEntry(key, new Certificate[] {certificate}));
@@ -97,7 +97,7 @@ public final class Authority {
     }
 
     public String certificatePem() throws GeneralSecurityException {
-        return block("CERTIFICATE", own.getCertificate().getEncoded());
+        return PemBlock.text("CERTIFICATE", own.getCertificate().getEncoded());
     }
 
     public String certificateAndKeyPem() throws GeneralSecurityException {
@@ -106,10 +106,5 @@ public final class Authority {
 
     private static Instant end(PrivateKeyEntry entry) {
         return ((X509Certificate) entry.getCertificate()).getNotAfter().toInstant();
-    }
-
-    private static String block(String type, byte[] bytes) {
-        String lines = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(bytes);
-        return "-----BEGIN " + type + "-----\n" + lines + "\n-----END " + type + "-----\n";
     }
 }
