@@ -1,5 +1,6 @@
 package dev.carabiner.internal.entities;
 
+import dev.carabiner.internal.base.timing.Backoff;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
@@ -35,9 +36,11 @@ final class Admission {
     private static final long SHUT_OUT_LIMIT_NANOS = OVERDUE_LIMIT_NANOS + OVERDUE_NANOS;
 
     private final Set<Step> blockers = new HashSet<>();
+    private final Backoff waitLimits =
+            new Backoff(Duration.ofNanos(2 * BLOCKED_NANOS), Duration.ofNanos(OVERDUE_LIMIT_NANOS));
     private int leastDepth = CLOSED;
     private boolean admitsThisMember;
-    private long waitLimitNanos = 2 * BLOCKED_NANOS;
+    private long waitLimitNanos = waitLimits.next().toNanos();
     private long overdueNanos = OVERDUE_NANOS;
     private long openedNanos;
     private long admittedThisMemberNanos;
@@ -97,7 +100,7 @@ final class Admission {
     }
 
     private void close(long nowNanos) {
-        waitLimitNanos = Math.min(OVERDUE_LIMIT_NANOS, 2 * waitLimitNanos);
+        waitLimitNanos = waitLimits.next().toNanos();
         if (admitsThisMember) {
             overdueNanos = Math.min(OVERDUE_LIMIT_NANOS, overdueNanos + (nowNanos - admittedThisMemberNanos) * 3 / 2);
         }

@@ -277,7 +277,7 @@ final class ConsensusMutants {
                     "a crash loop moves a seat each time",
                     "The delay of a promotion doubles.",
                     failing("PromotionDelaysTest#delay_doublesWithEachLostSeat_untilOneLasts"),
-                    edit("PromotionDelays", "delay.multipliedBy(2)", "delay")),
+                    edit("PromotionDelays", "delays.next()", "delays.peek()")),
             Mutant.of(
                     "a voter goes while the others are silent",
                     "A generation begins only with a majority that is here.",

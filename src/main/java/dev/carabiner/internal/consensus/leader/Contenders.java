@@ -1,5 +1,6 @@
 package dev.carabiner.internal.consensus.leader;
 
+import dev.carabiner.internal.base.timing.Backoff;
 import dev.carabiner.internal.consensus.leader.Succession.Contender;
 import dev.carabiner.internal.consensus.leader.Succession.Health;
 import dev.carabiner.internal.consensus.packets.Packet;
@@ -15,7 +16,6 @@ import dev.carabiner.internal.consensus.voters.Promotion;
 import dev.carabiner.internal.ports.Distances;
 import dev.carabiner.internal.ports.Ticker;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +53,7 @@ public final class Contenders {
     private Distances distances = Distances.NONE;
     private Duration toQuorum = Duration.ZERO;
     private Duration nextProbe = Duration.ZERO;
-    private Duration penalty = Duration.ZERO;
+    private final Backoff penalties = new Backoff(FIRST_PENALTY, PENALTY_LIMIT);
     private Duration penaltyEnd = Duration.ZERO;
     private boolean stopping;
     private boolean wasStarved;
@@ -250,9 +250,10 @@ public final class Contenders {
     void onGaveWay() {
         led = Optional.empty();
         wasStarved = slowVoters.isStarved(self);
-        boolean isFirst = penalty.isZero() || age().minus(penaltyEnd).compareTo(PENALTY_LIMIT) > 0;
-        penalty = isFirst ? FIRST_PENALTY : Collections.min(List.of(penalty.multipliedBy(2), PENALTY_LIMIT));
-        penaltyEnd = age().plus(penalty);
+        if (age().minus(penaltyEnd).compareTo(PENALTY_LIMIT) > 0) {
+            penalties.reset();
+        }
+        penaltyEnd = age().plus(penalties.next());
     }
 
     void onStopping() {

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.consensus.leader;
 
+import dev.carabiner.internal.base.timing.Backoff;
 import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.storage.Storage;
 import dev.carabiner.internal.ports.Ticker;
@@ -42,7 +43,8 @@ final class OwnHealth {
     private int position;
     private long lagNanos;
     private long lastLateNanos;
-    private Duration recoveryDelay = RECOVERY_DELAY;
+    private final Backoff recoveryDelays = new Backoff(RECOVERY_DELAY, Duration.ofDays(1));
+    private Duration recoveryDelay = recoveryDelays.next();
     private Timers.Timer next = () -> {};
 
     OwnHealth(Timers timers, Ticker ticker, Storage storage) {
@@ -97,7 +99,10 @@ final class OwnHealth {
                 : Math.max(lagNanos - passedNanos / DRAIN_DIVISOR, 0);
         if (starved || storage.isLate()) {
             if (hasRecovered()) {
-                recoveryDelay = hadLag ? recoveryDelay.multipliedBy(2) : RECOVERY_DELAY;
+                if (!hadLag) {
+                    recoveryDelays.reset();
+                }
+                recoveryDelay = recoveryDelays.next();
             }
             lastLateNanos = ticker.nanoTime();
         }

@@ -1,7 +1,7 @@
 package dev.carabiner.internal.consensus.leader;
 
+import dev.carabiner.internal.base.timing.Backoff;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,10 +23,10 @@ final class PromotionDelays {
     private final Map<String, Entry> byName = new HashMap<>();
 
     private static final class Entry {
+        private final Backoff delays = new Backoff(FIRST_DELAY, DELAY_LIMIT);
         private String id = "";
         private boolean votes;
         private Duration delay = FIRST_DELAY;
-        private Duration nextDelay = FIRST_DELAY;
         private Duration seenAt = Duration.ZERO;
         private Duration seatedAt = Duration.ZERO;
         private Duration healthySince = Duration.ZERO;
@@ -35,8 +35,10 @@ final class PromotionDelays {
             if (!votes) {
                 seatedAt = now;
             } else if (!votesNow) {
-                delay = now.minus(seatedAt).compareTo(DELAY_LIMIT) < 0 ? nextDelay : FIRST_DELAY;
-                nextDelay = Collections.min(List.of(delay.multipliedBy(2), DELAY_LIMIT));
+                if (now.minus(seatedAt).compareTo(DELAY_LIMIT) >= 0) {
+                    delays.reset();
+                }
+                delay = delays.next();
                 healthySince = now;
             }
             votes = votesNow;
