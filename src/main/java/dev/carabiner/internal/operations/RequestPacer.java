@@ -33,7 +33,7 @@ final class RequestPacer {
     /** @param refusal creates the error for a request that finds the queue full */
     RequestPacer(Timers timers, BooleanSupplier awaitsOwner, Function<String, OperationFailure> refusal) {
         this.refusal = refusal;
-        this.pacer = new Pacer(timers, () -> awaitsOwner.getAsBoolean() ? FAILOVER_LIMIT : ITERATION_LIMIT);
+        this.pacer = Pacer.perIteration(timers, () -> awaitsOwner.getAsBoolean() ? FAILOVER_LIMIT : ITERATION_LIMIT);
     }
 
     /**

@@ -27,7 +27,7 @@ public final class HolderFlow {
 
     public HolderFlow(HolderContext context, LockLink link) {
         this.context = context;
-        this.starts = new Pacer(context, ITERATION_LIMIT);
+        this.starts = Pacer.perIteration(context, () -> ITERATION_LIMIT);
         this.renewals = new RenewalSchedule(context, link);
         this.retries = new RetryQueue(context);
         this.overdue = new OverdueAcquires(context, link);

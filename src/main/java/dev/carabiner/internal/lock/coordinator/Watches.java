@@ -1,6 +1,6 @@
 package dev.carabiner.internal.lock.coordinator;
 
-import dev.carabiner.internal.base.timing.Throttle;
+import dev.carabiner.internal.base.timing.Pacer;
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.documents.LockDocuments;
 import dev.carabiner.internal.lock.messages.Interest;
@@ -63,7 +63,7 @@ public final class Watches {
     // An index of the topics, because there may be far too many of them to search.
     private final Set<LockName> names = new LinkedHashSet<>();
     private final Set<String> prefixes = new LinkedHashSet<>();
-    private final Throttle deliveries;
+    private final Pacer deliveries;
     private Interest sentInterest = Interest.NONE;
     private Optional<Timers.Timer> next = Optional.empty();
     private RingView view;
@@ -73,7 +73,7 @@ public final class Watches {
         this.memberId = ports.memberId();
         this.timers = ports.timers();
         this.sender = sender;
-        this.deliveries = new Throttle(timers, RATE_LIMIT);
+        this.deliveries = Pacer.perSecond(timers, RATE_LIMIT);
         this.view = ring.view();
     }
 

@@ -50,7 +50,7 @@ public final class Surveys {
         this.ports = ports;
         this.ring = ring;
         this.sender = sender;
-        this.pacer = new Pacer(ports.timers(), ITERATION_BYTES);
+        this.pacer = Pacer.perIteration(ports.timers(), () -> ITERATION_BYTES);
     }
 
     static Stream<JsonObject> objects(JsonObject json, String field) {

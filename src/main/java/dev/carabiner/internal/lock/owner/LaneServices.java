@@ -87,7 +87,7 @@ public final class LaneServices {
         this.groupCommit = new GroupCommit(
                 settings.durable(), timers, ticker, () -> distances.get().isQuorumFar());
         this.inboxes = new InboxMemory(settings.waitBytes());
-        this.moves = new Pacer(timers, MOVE_LIMIT);
+        this.moves = Pacer.perIteration(timers, () -> MOVE_LIMIT);
     }
 
     String memberId() {

@@ -1,6 +1,6 @@
 package dev.carabiner.internal.lock.owner;
 
-import dev.carabiner.internal.base.timing.Throttle;
+import dev.carabiner.internal.base.timing.Pacer;
 import dev.carabiner.internal.lock.rules.LockReply;
 import dev.carabiner.internal.lock.rules.Refusal;
 import dev.carabiner.internal.ports.Ticker;
@@ -28,12 +28,12 @@ final class LargeReplies {
     private final Ticker ticker;
 
     // Owned by the coordination context.
-    private final Throttle throttle;
+    private final Pacer pacer;
     private final Queue<Long> arrivalNanos = new ArrayDeque<>();
 
     LargeReplies(Timers timers, Ticker ticker) {
         this.ticker = ticker;
-        this.throttle = new Throttle(timers, BYTES_LIMIT);
+        this.pacer = Pacer.perSecond(timers, BYTES_LIMIT);
     }
 
     /**
@@ -46,13 +46,13 @@ final class LargeReplies {
         long bytes = bytesOf(reply);
         if (bytes <= SMALL_LIMIT) {
             batched.accept(reply);
-        } else if (throttle.backlog() >= BYTES_LIMIT) {
-            String message = "bytes of documents waiting at the owner: " + throttle.backlog() + " (expected: below "
+        } else if (pacer.backlog() >= BYTES_LIMIT) {
+            String message = "bytes of documents waiting at the owner: " + pacer.backlog() + " (expected: below "
                     + BYTES_LIMIT + ")";
             batched.accept(new LockReply.Refused(Refusal.TOO_MANY, message, Optional.empty()));
         } else if (!mayBeForRetry()) {
             arrivalNanos.add(ticker.nanoTime());
-            throttle.run(bytes, () -> {
+            pacer.run(bytes, () -> {
                 arrivalNanos.remove();
                 alone.accept(reply);
             });
