@@ -5,9 +5,14 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.entities.EntityFailures;
+import dev.carabiner.internal.keyed.KeyedMember;
 import dev.carabiner.internal.lock.coordinator.LockCoordinator;
+import dev.carabiner.internal.lock.documents.LockDocuments;
+import dev.carabiner.internal.lock.rules.LockReply;
 import dev.carabiner.internal.lock.service.LockTestCluster;
 import dev.carabiner.internal.protocol.AcquireArgs;
+import dev.carabiner.internal.protocol.ErrorDetails;
 import dev.carabiner.internal.protocol.LeaseArgs;
 import dev.carabiner.internal.protocol.LockArgs;
 import dev.carabiner.internal.protocol.LockBounds;
@@ -23,7 +28,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /**
- * Pins the messages that released clients parse, and the details that replace them. The patterns
+ * Pins the messages that released clients and members parse, and the details that replace them. The patterns
  * are copies from 0.2.0, and must never change. Release 30ce912 has the same ones for the maximum
  * hold, the wait and {@code after}, and no others.
  */
@@ -103,5 +108,34 @@ final class ReleasedErrorTextsTest {
         assertThat(other.find()).isTrue();
         assertThat(other.group(1)).isEqualTo("10008");
         assertThat(failure.details().getLong("limit")).isEqualTo(10_008);
+    }
+
+    /** {@code RetriedRelease} tells an expiry from the other ends of a lease. No field says which it was. */
+    @Test
+    void release_ofAnEndedLease() {
+        LockTestCluster cluster = LockTestCluster.served("m2");
+        Future<Grant> unrenewed =
+                cluster.member("m2").coordinator().acquire(LockTestCluster.request("a", 1_000), 0, "connection");
+        cluster.time.passMillis(2_000);
+        assertThat(unrenewed.succeeded()).isTrue();
+
+        Future<LockReply> late = cluster.release("m2", "a");
+        cluster.time.passMillis(50);
+
+        LockReply.Refused refused = (LockReply.Refused) late.result();
+        OperationFailure failure = LockDocuments.error(refused.reason(), refused.message());
+        assertThat(failure).hasMessage("leaseId: a has ended: expired").matches(ErrorDetails::isExpiry);
+        assertThat(new OperationFailure(ErrorCode.LOST, "leaseId: a has ended: broken"))
+                .doesNotMatch(ErrorDetails::isExpiry);
+    }
+
+    /**
+     * A host sends other members only these words. {@code HostSurvey} and {@code EntityRequests} look
+     * for the same constants, and {@code TypedEntitiesIT} shows what they make of them.
+     */
+    @Test
+    void entity_withoutHostOrState() {
+        assertThat(KeyedMember.noConsumer("a")).isEqualTo("address: a has no consumer at the owner");
+        assertThat(EntityFailures.NOT_LOADED).isEqualTo("the entity did not load");
     }
 }

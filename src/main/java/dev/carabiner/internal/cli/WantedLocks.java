@@ -8,6 +8,7 @@ import dev.carabiner.client.CarabinerClient;
 import dev.carabiner.internal.cli.terminal.Terminal;
 import dev.carabiner.internal.cli.terminal.TextTable;
 import dev.carabiner.internal.holder.HolderLocks;
+import dev.carabiner.internal.protocol.ErrorDetails;
 import dev.carabiner.internal.protocol.Op;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -42,9 +43,8 @@ final class WantedLocks {
     /** The holder puts the name of the lock before its refusal. That is of use only if there are several. */
     private Future<LeaseSet> explained(Throwable failure) {
         String message = Terminal.reason(failure);
-        if (message.startsWith("atLeast: ") && !names.contains("atLeast")) {
-            return Future.failedFuture(
-                    new LockException(ErrorCode.BAD_REQUEST.label(), message.replaceFirst("atLeast", "--at-least")));
+        if (failure instanceof LockException bad && new ErrorDetails(bad.details()).isAbout("atLeast")) {
+            return Future.failedFuture(new LockException(bad.code(), message.replaceFirst("atLeast", "--at-least")));
         }
         Optional<String> refusing = names.stream()
                 .filter(name -> message.startsWith(name + ": "))

@@ -248,7 +248,7 @@ public final class KeyedMember {
     }
 
     /** Other members tell this failure by its text, so the wording must not change. */
-    public String noConsumer(String address) {
+    public static String noConsumer(String address) {
         return "address: " + address + " has no consumer at the owner";
     }
 }

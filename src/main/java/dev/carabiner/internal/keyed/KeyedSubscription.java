@@ -62,7 +62,7 @@ final class KeyedSubscription {
                 Contexts.dispatch(own, delivery, this::take);
             }));
         } catch (RejectedExecutionException ended) {
-            refuse(delivery, member.noConsumer(address), member.routes());
+            refuse(delivery, KeyedMember.noConsumer(address), member.routes());
         }
     }
 
@@ -99,7 +99,7 @@ final class KeyedSubscription {
     private void take(KeyedDelivery delivery) {
         KeyedRoutes routes = member.routes();
         if (closed) {
-            refuse(delivery, member.noConsumer(address), routes);
+            refuse(delivery, KeyedMember.noConsumer(address), routes);
             return;
         }
         KeyedEnvelope envelope = delivery.envelope();

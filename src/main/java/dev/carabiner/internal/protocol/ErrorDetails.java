@@ -8,8 +8,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads the figures of a {@code bad_request} or {@code conflict}. Members up to 0.2.0 state them
- * only in the message. This is the only class that parses the message of an error.
+ * Reads the details of an error. Some stand only in its message: the figures of members up to 0.2.0,
+ * the limit in an owner's refusal, and the reason of a {@code lost}. {@code ReleasedErrorTextsTest}
+ * pins those words.
  */
 public record ErrorDetails(JsonObject json) {
     static final String FIELD = "field";

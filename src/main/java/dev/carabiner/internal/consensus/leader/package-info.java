@@ -1,7 +1,7 @@
 /**
  * Which voter should lead, and when the leader gives way.
  *
- * <p>May use {@code ports}, {@code consensus.voters}, {@code consensus.calls},
+ * <p>May use {@code base.timing}, {@code ports}, {@code consensus.voters}, {@code consensus.calls},
  * {@code consensus.seat}, {@code consensus.storage}, {@code consensus.packets},
  * {@code consensus.state}, and futures of Vert.x.
  *

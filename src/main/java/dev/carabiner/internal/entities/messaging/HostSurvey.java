@@ -61,7 +61,7 @@ final class HostSurvey {
         return any.<Void>mapEmpty().recover(none -> {
             boolean allHaveSaid = responses.stream()
                     .allMatch(response -> response.succeeded()
-                            || String.valueOf(response.cause().getMessage()).contains(member.noConsumer(address)));
+                            || String.valueOf(response.cause().getMessage()).contains(KeyedMember.noConsumer(address)));
             return Future.failedFuture(
                     allHaveSaid
                             ? BadRequests.of(

@@ -1,7 +1,7 @@
 /**
  * Issues certificates with the JDK's {@code keytool}, for the commands {@code init} and {@code bench}.
  *
- * <p>May use {@code config}.
+ * <p>May use {@code config} and {@code base.text}.
  *
  * <p>Entry class: {@link Authority}.
  *

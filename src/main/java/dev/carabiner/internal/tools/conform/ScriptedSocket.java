@@ -211,7 +211,7 @@ final class ScriptedSocket {
             log(request, "", outcome.result());
         } else if (outcome.cause() instanceof OperationFailure failure) {
             response.put("error", failure.toJson());
-            log(request, failure.code().label(), failure.toJson());
+            log(request, failure.code().label(), failure.details().copy().put("message", failure.getMessage()));
         }
         send(response);
         if (outcome.succeeded() && request.op().equals(AUTH)) {

@@ -9,10 +9,10 @@ import org.junit.jupiter.api.Test;
 
 class LogRateTest {
     @Test
-    void warning_isDueOnceAMinute() {
+    void line_isAllowedOnceAMinute() {
         LogRate rate = LogRate.onceAMinute();
 
-        assertThat(IntStream.of(0, 1, 59, 60, 61).filter(second -> rate.isDue(TimeUnit.SECONDS.toNanos(second))))
+        assertThat(IntStream.of(0, 1, 59, 60, 61).filter(second -> rate.allows(TimeUnit.SECONDS.toNanos(second))))
                 .containsExactly(0, 60);
     }
 

@@ -37,7 +37,7 @@ public sealed interface Entry {
      * The member answered.
      *
      * @param error the code; empty if the request succeeded
-     * @param result of an error, its {@code message}
+     * @param result of an error, its {@code message} and its details
      */
     record Answered(long at, int socket, Object id, String error, Map<String, Object> result) implements Entry {}
 

@@ -8,6 +8,7 @@ import dev.carabiner.internal.tools.conform.judge.Entry.Malformed;
 import dev.carabiner.internal.tools.conform.judge.Entry.Opened;
 import dev.carabiner.internal.tools.conform.judge.Entry.Report;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -55,11 +56,10 @@ final class RequestRules {
 
     /** Clients without the event {@code welcome} may find the longest wait by trying. */
     private static void judgeForm(JudgedRequest request, Findings findings) {
-        String message = request.response()
-                .map(response -> String.valueOf(response.result().get("message")))
-                .orElse("");
-        if (request.failedWith("bad_request") && !message.startsWith("wait:")) {
-            findings.check(Rule.C2, false, () -> "the member refused " + request + ": " + message);
+        Map<String, Object> error =
+                request.response().map(Entry.Answered::result).orElse(Map.of());
+        if (request.failedWith("bad_request") && !"wait".equals(error.get("field"))) {
+            findings.check(Rule.C2, false, () -> "the member refused " + request + ": " + error.get("message"));
         }
     }
 
