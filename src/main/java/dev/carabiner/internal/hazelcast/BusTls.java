@@ -30,8 +30,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * TLS on the event bus and on the mesh between members. Both ends of each connection present a
- * certificate, issued by an authority that the other end accepts.
+ * Sets up TLS between members: for the event bus and, despite its name, also for the mesh. Both
+ * ends of each connection present a certificate, issued by an authority that the other end accepts.
  *
  * <p>On the mesh, the certificate must also be that of the member that greets ({@link
  * PeerCertificates}). On the event bus, Vert.x compares no names, whatever its options say: there,

@@ -14,7 +14,16 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** Carries the packets of the consensus over the mesh. Used on the coordination context. */
+/**
+ * Carries the packets of the consensus over the mesh. A {@code memberId} is an id of the consensus,
+ * which {@link MemberIds} maps to an {@code id} of the mesh. Call every method on the coordination
+ * context. The receiver and the listeners run there too, and sending never blocks.
+ *
+ * <p>A packet arrives at most once. It may be lost when a connection ends, which {@link #onClosed}
+ * reports. It is lost without notice if the send queue is full, or if one end cannot map the
+ * other's id. Packets to one member keep their order, except that those above {@link #BULK_BYTES}
+ * have a queue of their own, so smaller ones may overtake them.
+ */
 final class RegisterBus implements MemberBus {
     private static final Logger LOG = System.getLogger(RegisterBus.class.getName());
     /** A packet above this size carries registers, and must not delay Raft messages. */
@@ -32,9 +41,9 @@ final class RegisterBus implements MemberBus {
         this.ids = ids;
         mesh.onClosed(id -> {
             ids.closed(id);
-            String name = consensusIds.remove(id);
-            if (name != null) {
-                closeListeners.forEach(listener -> listener.accept(name));
+            String memberId = consensusIds.remove(id);
+            if (memberId != null) {
+                closeListeners.forEach(listener -> listener.accept(memberId));
             }
         });
     }
@@ -43,10 +52,10 @@ final class RegisterBus implements MemberBus {
     void listen(BiConsumer<String, Buffer> receiver) {
         BiConsumer<String, Buffer> named = (id, packet) -> {
             // Drops the packet if the sender's address is not known yet. The sender will retry.
-            Optional<String> from = Optional.ofNullable(consensusIds.get(id)).or(() -> ids.of(id));
-            from.ifPresent(name -> {
-                consensusIds.put(id, name);
-                receiver.accept(name, packet);
+            Optional<String> known = Optional.ofNullable(consensusIds.get(id)).or(() -> ids.of(id));
+            known.ifPresent(memberId -> {
+                consensusIds.put(id, memberId);
+                receiver.accept(memberId, packet);
             });
         };
         mesh.onMessage(Traffic.CONSENSUS, named);
