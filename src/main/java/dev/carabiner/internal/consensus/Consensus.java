@@ -94,9 +94,8 @@ public final class Consensus {
     /** The leader that the voters announce. Used only without a seat, which knows it from Raft. */
     private Optional<String> announcedLeader = Optional.empty();
 
-    /** When this member entered the generation. */
     private long enteredNanos;
-    /** When it last knew of a leader. The leaderless timeout runs from then. */
+    /** When this member last knew of a leader. The leaderless timeout runs from then. */
     private long leaderSeenNanos;
 
     private boolean closed;
@@ -479,8 +478,9 @@ public final class Consensus {
         departure.tick(isLeaderless(now));
     }
 
-    /** After a restart, only their names can prove that voters without a directory have ended. */
     private void storeNames(Generation present) {
+        // After a restart, this member needs the names of the voters without a directory. Only a
+        // new member under such a name can prove that the voter has ended.
         List<String> voters =
                 present.members().filter(id -> !VoterIds.isDurable(id)).toList();
         storage.storeNames(others.sameNames().namesOf(voters), peers.writtenFormat());
@@ -504,7 +504,7 @@ public final class Consensus {
         announcedLeader = announcedLeader.filter(known -> !isLeaderless(now));
     }
 
-    /** Gives up the seat on leaving. Otherwise a durable voter keeps it, if a quorum stays. */
+    /** Makes this member give up its seat when it leaves, even if it is a durable voter. */
     public void giveUpSeat() {
         departure.giveUpSeat();
     }

@@ -27,7 +27,7 @@ record StatusReader(
     ConsensusStatus read(Optional<Seat> seat, Optional<String> leader) {
         boolean hasLeader = leader.isPresent();
         List<String> survivors = others.survivors().ids();
-        // While this voter's generation may still serve, it names no survivor of another one.
+        // Name no survivors for --begin-anew while this voter's own generation may still serve.
         boolean mayServe = hasLeader || (seat.isPresent() && !survivors.contains(self));
         return new ConsensusStatus(
                 generations.present(),

@@ -56,8 +56,8 @@ public final class Departure {
         if (keepsSeat()) {
             return votingStatus == VotingStatus.LEAVING ? VotingStatus.STOPPING : VotingStatus.ELIGIBLE;
         }
-        // The leader tells by this whether an absent voter is drained: see AbsentVoters. Nothing is
-        // stored, so this member need not know which format the cluster writes.
+        // Announce STOPPING, so that the leader does not take this absent voter for drained: see
+        // AbsentVoters. Nobody stores this status, so the format of the cluster does not matter.
         if (votingStatus == VotingStatus.LEAVING && mayReturn && storage.isHealthy() && storage.isUpgraded()) {
             return VotingStatus.STOPPING;
         }

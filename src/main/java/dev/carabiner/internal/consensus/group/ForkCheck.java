@@ -13,8 +13,8 @@ import java.lang.System.Logger.Level;
 
 /**
  * Recognizes a later generation that does not continue this member's history, because most voters
- * were restored from old copies of their journals. The member follows it all the same, since a
- * group can have only one history. But it says so, keeps its journal, and takes its tokens along.
+ * were restored from old journals. A group can have only one history, so the member follows the
+ * other one. It logs an error, keeps its journal, and raises the token floor above its own tokens.
  */
 public record ForkCheck(
         String self,
@@ -38,7 +38,7 @@ public record ForkCheck(
                 .ifPresent(lost -> giveWay(lost, known, next.generation()));
     }
 
-    /** A floor never falls within one history. That shows some forks even without timelines. */
+    /** The token floor never falls within one history, so a lower floor reveals a fork too. */
     private boolean continues(Registers next, Generation present, Registers known) {
         return next.floor() >= known.floor()
                 && GroupRegisters.timelines(next).stream().noneMatch(timeline -> lacksCommits(timeline, present));

@@ -23,7 +23,6 @@ import java.util.stream.Stream;
  * So of two groups that form at the same time, only one can get enough members.
  */
 final class Forming {
-    /** How long the proposer waits for its proposal to be accepted. */
     static final Duration PROPOSAL_TIMEOUT = Duration.ofSeconds(2);
     /** How long a member that has accepted a proposal waits for the generation to start. */
     static final Duration BEGIN_TIMEOUT = Duration.ofSeconds(5);
@@ -191,7 +190,6 @@ final class Forming {
                 .isPresent();
     }
 
-    /** This member has joined a group. */
     void onJoined() {
         ownPromise = Optional.empty();
         proposal = Optional.empty();

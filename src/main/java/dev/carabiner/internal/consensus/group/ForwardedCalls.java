@@ -11,7 +11,8 @@ import java.util.Optional;
 public record ForwardedCalls(LeaderDuties duties, RivalCheck rival, OutageRecovery recovery, PacketSender sender) {
     /**
      * Proposes a call in the seat of the generation that it names. Refuses it without such a seat,
-     * while this leader ends an outage, and if it is the leave of a voter that is needed, or a crossing probe.
+     * during an {@link OutageRecovery}, or if it announces the leave of a voter that is still
+     * needed. Also refuses another group's probe while this member's own is in flight.
      */
     public void serve(String from, Packet.Call call, Optional<Seat> seat, long nowNanos) {
         boolean needed = call.operation() instanceof Operation.Forget forget

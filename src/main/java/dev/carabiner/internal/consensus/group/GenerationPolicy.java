@@ -88,8 +88,9 @@ public record GenerationPolicy(
     private void catchUp(String from, Packet.Announcement announcement, Optional<Seat> seat) {
         Generation announced = announcement.generation();
         boolean whole = announced.members().count() >= plan.seats();
-        // A former voter keeps registers until the new generation commits, which it may never do.
-        // One with a stored state gives it up only after it has compared the two: see ForkCheck.
+        // A former voter keeps its registers until the new generation commits, which may never
+        // happen. A member with stored registers downloads the new ones, so that ForkCheck can
+        // compare both.
         boolean needed = announced.voters().contains(self)
                 || (seat.isPresent() && !announcement.committed())
                 || storage.seat().isPresent()

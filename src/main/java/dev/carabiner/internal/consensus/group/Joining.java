@@ -117,8 +117,7 @@ public final class Joining {
             return false;
         }
         if (announcement.leader().isEmpty() && others.isLost(announced)) {
-            // An empty group would replace the last copy of the registers. An operator decides
-            // that.
+            // Only an operator may let an empty group replace the last copy of the registers.
             boolean keeps = announced.voters().contains(from)
                     ? !announcement.unseated()
                     : VoterIds.isDurable(from) && announcement.hasRegisters();
@@ -146,8 +145,8 @@ public final class Joining {
     }
 
     /**
-     * Keeps this member from forming a group for a while, because there is one to join. That also
-     * holds if it leaves its own group first, and the connection closes before the next announcement.
+     * Keeps this member from forming a group for a while, because it has heard of one to join. The
+     * delay holds even if this member then leaves its own group, or loses the connection.
      */
     public void onGroupHeardOf() {
         lastVoter = Optional.empty();

@@ -26,7 +26,6 @@ import java.util.stream.Collectors;
  * {@link LeaderChanges}.
  */
 public final class LeaderDuties {
-    /** How often the leader drops the counter sessions of members that are gone. */
     private static final Duration SESSION_CLEANUP_INTERVAL = Duration.ofMinutes(1);
 
     private static final int SESSIONS_LIMIT = 1_000;

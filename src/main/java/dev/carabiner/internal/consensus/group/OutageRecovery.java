@@ -30,6 +30,12 @@ import java.util.function.Consumer;
  *       the other one can tell: see {@link ForkCheck}.
  * </ol>
  *
+ * <p>For example, A, B and C stop in generation 7. An operator restores A and B from backups of
+ * generation 5, and starts them without C. Their leader seals from 5 to N, a number from its clock
+ * that is far above 7. C returns with the other history, and follows N because N is higher. The
+ * registers that C downloads record the jump from 5 to N. So C knows that the commits of 6 and 7
+ * are lost: it logs an error, and keeps its journal as {@code journal.superseded}.
+ *
  * <p>A leader assumes an outage unless it knows that the group served a moment ago, and that most
  * voters have run since then.
  */
@@ -61,7 +67,10 @@ public final class OutageRecovery {
         this.floor = floor;
     }
 
-    /** A seal of an earlier term ends no outage, because it may come from a backup. */
+    /**
+     * Ends the outage if the seal begins a timeline, and was appended in the present term. A seal
+     * of an earlier term may come from a backup, and so belong to an earlier outage.
+     */
     public void onSealed(Seat seat, Operation.Seal seal) {
         if (seal.timeline().isPresent() && seat.isSealedInThisTerm()) {
             onServed();
@@ -103,7 +112,7 @@ public final class OutageRecovery {
         }
     }
 
-    /** Notes that this member serves, if it does. One that wakes from a long pause cannot tell. */
+    /** Records that this leader still serves, unless it wakes from a long pause and cannot know. */
     public void tick(Seat seat) {
         if (seat.isConfirmedLeader() && !isInProgress() && !plan.parks(seat.generation()) && hasJustServed()) {
             onServed();
@@ -144,7 +153,8 @@ public final class OutageRecovery {
 
     private void beginTimeline(Attempt own) {
         Generation present = own.seat().generation();
-        // If the new files of a timeline take long to write, each would otherwise cause the next.
+        // A timeline whose journals are slow to write looks like another outage. So the leader
+        // begins no second timeline before the first has served, unless most voters restarted.
         boolean begun = timelineUnused && !haveMostRestarted(present);
         // A single voter begins no timeline. It may be a backup from before the group grew, and would
         // then win over the group that has the newer leases.
@@ -163,8 +173,8 @@ public final class OutageRecovery {
                         result -> {});
     }
 
-    /** Whether too little time has passed for restored voters to give up on this member, and serve. */
     private boolean hasJustServed() {
+        // Restored voters wait this long for this member, so they cannot have served without it.
         return servedNanos.isPresent()
                 && environment.ticker().nanoTime() - servedNanos.getAsLong() < RestartCheck.TIMEOUT.toNanos();
     }

@@ -22,11 +22,7 @@ final class QuietLog {
         checkedNanos = nowNanos;
     }
 
-    /**
-     * Returns whether a log of this size should be compacted now.
-     *
-     * @param registerBytes the bytes that a new generation writes to each journal
-     */
+    /** @param registerBytes the bytes that a new generation writes to each journal */
     boolean shouldCompact(long bytes, LongSupplier registerBytes, long nowNanos) {
         if (nowNanos - checkedNanos < INTERVAL.toNanos()) {
             return false;

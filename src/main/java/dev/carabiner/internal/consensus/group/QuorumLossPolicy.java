@@ -68,7 +68,8 @@ public final class QuorumLossPolicy {
         long unseated = present.isFirst()
                 ? present.members().filter(id -> isUnseated(view, id)).count()
                 : 0;
-        // A single voter is exempt: it may have the registers of a former group, and a slow disk.
+        // A single voter never gives up here. It may have the registers of a former group, and be
+        // late only because its disk is slow.
         boolean neverStarted = present.voters().size() > 1
                 && view.seat().filter(ownSeat -> !ownSeat.mayHaveServed()).isPresent()
                 && view.nowNanos() - view.enteredNanos() >= FOUNDING_TIMEOUT.toNanos();
@@ -214,8 +215,9 @@ public final class QuorumLossPolicy {
                         .allMatch(voters -> neverHadQuorum(present, voters));
     }
 
-    /** Ended voters are not enough: a majority of these voters may have sealed to successors. */
     private boolean neverHadQuorum(Generation present, List<String> voters) {
+        // It is not enough that the others have ended. If they were a majority, they may have
+        // sealed to further voters before that.
         List<String> rest = voters.stream()
                 .filter(id -> !id.equals(self) && !Generation.isVacant(id))
                 .toList();

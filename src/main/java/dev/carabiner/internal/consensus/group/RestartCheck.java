@@ -84,7 +84,7 @@ public final class RestartCheck {
                 });
     }
 
-    /** This member joins another history, in which it may have voted and acknowledged before. */
+    /** Restricts votes again: this member may have voted in the other history, and forgotten it. */
     void onFork(long nowNanos) {
         unconfirmed = true;
         startedNanos = nowNanos;

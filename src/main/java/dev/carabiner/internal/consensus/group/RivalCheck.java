@@ -38,7 +38,7 @@ public final class RivalCheck {
         }
     }
 
-    /** Whether to refuse a probe while this member's own is in flight. Else both could yield. */
+    /** Refuses a probe while this member's own is in flight, or both groups could yield. */
     public boolean refuses(Packet.Call call, long nowNanos) {
         return PROBE.equals(call.operation()) && isProbing(nowNanos);
     }

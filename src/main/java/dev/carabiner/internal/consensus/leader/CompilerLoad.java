@@ -6,12 +6,13 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.ToLongFunction;
 
-/** Detects that this process has processor time, and that its JIT compilers compete for it. */
+/** Detects that the JIT compilers are busy, and that the process is not merely throttled. */
 final class CompilerLoad {
-    /** About as long as a member takes to count as starved, so that a throttled one gives way no later. */
+    // A member takes about this long to count as starved. With a longer window, a leader that has
+    // just been throttled would give way later.
     private static final Duration WINDOW = Duration.ofSeconds(2);
 
-    /** A process with less of a core would be short of it without its compilers too. */
+    /** With a smaller share of a core, the process would be starved even without its compilers. */
     private static final double MIN_CORES = 0.25;
 
     private static final double MIN_COMPILING_SHARE = 0.5;

@@ -23,7 +23,7 @@ record LeaderDecision(Action action, Reason reason, Optional<String> successor) 
         SLOW_DISK,
         /** It lacks processor time. */
         STARVED,
-        /** It compiles the code for a new load. A successor would too, and claim the shards besides. */
+        /** Its JIT compilers are busy. A successor would have to compile too, and claim shards. */
         COMPILING,
         /** Each voter was starved when it led. */
         ALL_STARVED,

@@ -31,7 +31,7 @@ final class LeaderRules implements Occasion.Cases<LeaderDecision> {
     /** How long a follower must be healthy, and better by priority or distance. */
     private static final Duration PREFERENCE_DELAY = Duration.ofSeconds(10);
 
-    /** For how long a starved leader stays while it compiles. Compilers that are starved too never finish. */
+    /** How long a starved leader may stay while it compiles. Starved compilers never finish. */
     private static final Duration COMPILING_LIMIT = Duration.ofSeconds(10);
 
     /** For how long the compilers of a new JVM can starve its event loop. */
@@ -95,7 +95,8 @@ final class LeaderRules implements Occasion.Cases<LeaderDecision> {
         if (next.keepsSeat()) {
             return next.stopping() ? giveWay(next, Reason.STOPPING) : stay(Reason.FIT);
         }
-        // Unless its shards moved first, the leader looked for a successor when its shutdown began.
+        // Name a successor only if the shards moved first. Otherwise the leader has already looked
+        // for one, when its shutdown began.
         return movesShardsFirst(next.cost()) ? giveWay(next, Reason.NO_SEAT) : stepDown(Reason.NO_SEAT);
     }
 

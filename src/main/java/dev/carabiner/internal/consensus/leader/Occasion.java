@@ -88,7 +88,8 @@ sealed interface Occasion {
     /**
      * The signs that a successor would lack processor time too.
      *
-     * @param compiling how long it has led starved beside a healthy quorum, if its JIT compilers may explain that
+     * @param compiling how long the leader has been starved while healthy followers could have
+     *     taken over. Empty unless its JIT compilers may be the cause
      * @param sinceAllGaveWay since the leader last saw that each voter had given way while starved.
      *     Empty again once the leader has recovered, or a member has disconnected
      * @param anyGaveWay whether a voter has recently given way while starved

@@ -83,7 +83,7 @@ final class RoundTrips {
         return toQuorum(present, link -> link.distance).orElse(Duration.ZERO);
     }
 
-    /** The same with jitter and load. If no quorum responds, it is as long as any distance. */
+    /** Returns the median round trip to a quorum, load included; the limit if none responds. */
     Duration medianToQuorum(Generation present) {
         return toQuorum(present, Link::median).orElse(DELAY_LIMIT);
     }
@@ -98,7 +98,7 @@ final class RoundTrips {
                 .findFirst();
     }
 
-    /** Returns the round trips of this member's commit. */
+    /** Returns the round trip from this member to the leader, plus the leader's to a quorum. */
     Duration commit(Generation present, Optional<String> leader) {
         return leader.map(links::get)
                 .map(link -> link.distance.plus(Collections.min(List.of(link.vitals.commit(), link.vitals.quorum()))))

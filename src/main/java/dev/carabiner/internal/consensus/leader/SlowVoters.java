@@ -99,7 +99,7 @@ public final class SlowVoters {
         successorNanos.remove(id);
     }
 
-    /** Whether its disk is slow. The thread of a starved member is late with any disk. */
+    /** Whether a member's disk is slow. False if it is starved: any disk then seems slow. */
     public boolean isSlow(String id) {
         Report report = reports.get(id);
         return report != null && report.lag().disk().compareTo(SLOW_LIMIT) >= 0 && !isStarved(id);
@@ -120,7 +120,6 @@ public final class SlowVoters {
         return report != null && !report.lag().recovered();
     }
 
-    /** Returns how this member, which leads, and its followers keep up. */
     Fitness fitness(Generation present, long nowNanos) {
         return new Fitness(
                 ownBottleneck(),

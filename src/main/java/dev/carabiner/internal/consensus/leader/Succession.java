@@ -37,8 +37,8 @@ final class Succession {
                 .toList();
     }
 
-    /** Whether a voter's priority or distance is worth a change of leader, and no other one's is worth a second change. */
     static boolean shouldReplace(Contender leader, Contender voter, List<Contender> followers) {
+        // No other follower may be clearly better still, or a second change of leader would follow.
         return isClearlyBetter(voter, leader) && followers.stream().noneMatch(other -> isClearlyBetter(other, voter));
     }
 

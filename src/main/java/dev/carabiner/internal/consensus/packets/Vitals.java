@@ -10,10 +10,10 @@ import java.time.Duration;
  * @param priority its {@code cluster.priority}
  * @param stopping whether it has begun to shut down
  * @param gaveWay whether it has recently given up or lost the lead, because it was slow or silent
- * @param wasStarved whether it has, and lacked processor time
+ * @param wasStarved whether {@code gaveWay} is true, and it lacked processor time when it gave way
  * @param stall the longest recent delay of its event loop
  * @param quorum its median round trip to a quorum
- * @param commit the round trips of its commit: to the leader, and from there to a quorum
+ * @param commit its round trip to the leader, plus the leader's round trip to a quorum
  */
 public record Vitals(
         int priority,
@@ -23,7 +23,7 @@ public record Vitals(
         Duration stall,
         Duration quorum,
         Duration commit) {
-    /** The first format with these, with {@link Packet.Lag}, and with the rules that use them. */
+    /** The first format that has vitals, {@link Packet.Lag}, and the rules that use them. */
     public static final int FIRST_FORMAT = 7;
 
     void write(BinaryWriter out) {

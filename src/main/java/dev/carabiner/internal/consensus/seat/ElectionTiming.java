@@ -57,7 +57,7 @@ final class ElectionTiming {
 
     /** Whether the seat has granted a pre-vote to a rival with precedence since it requested its own. */
     private boolean conceded;
-    /** The first term in which it may concede again. A rival that cannot win must not block it. */
+    /** The seat concedes once in a term at most, or a rival that cannot win would block it. */
     private int concedesFromTerm;
 
     /** @param needsLeader whether the seat still runs, and knows no leader */

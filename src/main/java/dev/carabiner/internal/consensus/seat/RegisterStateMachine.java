@@ -33,7 +33,6 @@ final class RegisterStateMachine implements StateMachine {
     private Optional<Throwable> failure = Optional.empty();
 
     enum Event {
-        /** The first entry of the generation was applied. */
         FIRST_APPLIED,
         /** The log has reached its limit, so the leader should seal the generation. */
         LOG_FULL,
@@ -57,7 +56,6 @@ final class RegisterStateMachine implements StateMachine {
         this.entryListener = entryListener;
     }
 
-    /** Receives each applied entry with its result. */
     @FunctionalInterface
     interface EntryListener {
         void onApplied(Version at, Operation operation, OperationResult result);
@@ -138,11 +136,7 @@ final class RegisterStateMachine implements StateMachine {
         return registers;
     }
 
-    /**
-     * Returns a copy of the registers with further entries applied, up to the first seal.
-     *
-     * @param entries by their index
-     */
+    /** Returns a copy of the registers with these entries applied, up to the first seal. */
     Registers withEntries(NavigableMap<Long, Operation> entries) {
         Registers all = registers.copy();
         for (Map.Entry<Long, Operation> entry : entries.entrySet()) {

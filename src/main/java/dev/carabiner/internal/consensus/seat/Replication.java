@@ -78,7 +78,8 @@ final class Replication {
     private final Map<String, Follower> followers = new LinkedHashMap<>();
     private @Nullable Follower fastest;
 
-    /** The last entry that the fastest follower should get at once, rather than its requester. */
+    // The last entry that the leader sends to the fastest follower first. It does so if no follower
+    // requested the operation, or if the generation has durable voters.
     private long awaitedIndex;
 
     private boolean flushing;
@@ -219,7 +220,6 @@ final class Replication {
                 && rejection.getExpectedNextIndex() <= follower.matchIndex + 1;
     }
 
-    /** Records that a follower has acknowledged all entries up to an index. */
     void onAcknowledged(String from, long index) {
         Follower follower = followers.get(from);
         if (follower != null) {
@@ -278,8 +278,8 @@ final class Replication {
         }
     }
 
-    /** Steps back no further than fits into one append, or the follower would get much that it has. */
     private int farStepBack(AppendEntriesRequest append) {
+        // The step must fit into one append, or the follower would get many entries that it has.
         for (int step = FAR_STEP_BACK; step > 0; step /= 2) {
             AppendEntriesRequest whole = appendAfter(append, Math.max(0, append.getPreviousLogIndex() - step));
             if (RaftMessages.cut(whole, APPEND_BYTES_LIMIT).getLogEntries().size()

@@ -39,7 +39,7 @@ import java.util.stream.Stream;
  * <ul>
  *   <li><b>term</b>: a leader counts responses from earlier terms, and could commit an entry that a
  *       follower has overwritten since. The seat drops such responses.
- *   <li><b>commit</b>: a late append can lower the commit index. The seat passes it on without one.
+ *   <li><b>commit</b>: a late append can lower the commit index. The seat clears that field in it.
  *   <li><b>silence</b>: a follower that timed out once, and then received from its leader again,
  *       never starts another election.
  *   <li><b>term of a refusal</b>: a node ignores the higher term in a refused pre-vote, so two of
@@ -321,7 +321,8 @@ public final class Seat {
      * would have to wait for this member's disk.
      */
     public void stepDown() {
-        replication.sendRemainingLog(); // Or the longer log would choose the successor.
+        // Give all followers the same log, or only the one with the longest could win the election.
+        replication.sendRemainingLog();
         forceTerm(node.getTerm().getTerm() + 1);
         timing.yieldToAll();
     }

@@ -50,7 +50,6 @@ final class SeatClock extends Clock {
         lastNanos = now;
     }
 
-    /** Moves the clock forward at once. */
     void skip(Duration time) {
         elapsedNanos += time.toNanos();
     }
@@ -60,7 +59,6 @@ final class SeatClock extends Clock {
         return elapsedNanos;
     }
 
-    /** Converts the delay of a MicroRaft timer to real time. */
     static Duration toRealTime(Duration raft) {
         return Duration.ofNanos(raft.toNanos() / SPEED);
     }

@@ -29,8 +29,8 @@
  *       {@link ElectionTiming} allows.
  *   <li>With a majority of pre-votes, it increments its term and starts an election. Each voter
  *       syncs its vote before it responds.
- *   <li>The winner calls {@link SeatListener#onElected}, and appends a no-op entry. Its commit commits
- *       all earlier entries. {@link Replication} finds where each follower's log matches.
+ *   <li>The winner appends a no-op entry, and calls {@link SeatListener#onElected}. All earlier
+ *       entries commit with the no-op. {@link Replication} finds where each follower's log matches.
  * </ol>
  *
  * <p>A planned change is a seal: it names the voter that starts the next generation's election.
