@@ -81,7 +81,7 @@ public final class HistoryHandover {
             return Future.succeededFuture(false);
         }
         history.stopRecording();
-        // The youngest comes first: in a rolling restart, it has had its turn, and has most room.
+        // Try the youngest first: a rolling restart will not stop it again, and it has most room.
         ring.view().members().stream()
                 .filter(member ->
                         member.state() == MemberState.ACTIVE && !member.id().equals(ports.memberId()))

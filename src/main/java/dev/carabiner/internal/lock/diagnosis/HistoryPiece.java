@@ -47,11 +47,7 @@ record HistoryPiece(List<PastLeases.Entry> entries, Optional<Gaps> gaps) {
         return out.toBuffer();
     }
 
-    /**
-     * Reads a piece.
-     *
-     * @throws IllegalArgumentException if the bytes are not a piece
-     */
+    /** @throws IllegalArgumentException if the bytes are not a piece */
     static HistoryPiece decode(Buffer bytes) {
         if (bytes.length() > 2 * BYTES_LIMIT) {
             throw new IllegalArgumentException(

@@ -27,7 +27,7 @@ record PastLease(
     static final Comparator<PastLease> BY_END =
             Comparator.comparingLong(PastLease::endedMillis).thenComparingLong(PastLease::token);
 
-    /** About the heap of a lease that shares nothing in its {@link PastLeaseList}, without the characters. */
+    /** The approximate heap size of a lease that shares no details, without its characters. */
     private static final int FIXED_BYTES = 118;
 
     private static final int NOTE_COLUMN = 6;

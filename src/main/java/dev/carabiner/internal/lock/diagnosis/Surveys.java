@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /** Sends a query to all members, including this one, and collects the timely responses. */
 public final class Surveys {
     private static final Duration RESPONSE_TIMEOUT = Duration.ofMillis(1_500);
-    /** Per topic, because responses can be large, and are built on the loop that renews leases. */
+    /** Limits the surveys of a topic: their large responses occupy the loop that renews leases. */
     private static final int PENDING_LIMIT = 4;
     /** How much JSON one iteration reads or writes: about the longest history of one lock. */
     private static final int ITERATION_BYTES = 128 << 10;

@@ -68,8 +68,8 @@ final class WaitGraph {
     }
 
     /**
-     * Returns a function that leaves a view only the holders that these waits name or have become.
-     * No others affect a graph, and a lock may have a hundred thousand.
+     * Returns a function that keeps only those leases of a view that the waiters hold, or have just
+     * been granted. No others affect a graph, and a lock may have a hundred thousand.
      */
     static UnaryOperator<LockView> narrowingTo(List<NestedWait> waits) {
         Set<LockOptions.Held> named =
@@ -193,8 +193,8 @@ final class WaitGraph {
                         .filter(stuck::containsKey);
     }
 
-    /** A wait may name its caller more exactly than the lease does, as that of a thread does. */
     private String holderOf(HeldLease lease) {
+        // Prefer the holder text of the wait, to which a blocking acquire adds its thread.
         String own = lease.request().holder();
         return waitsPinning(lease)
                 .map(key -> Objects.requireNonNull(stuck.get(key)).request().holder())

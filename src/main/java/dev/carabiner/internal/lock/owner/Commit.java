@@ -31,12 +31,9 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  */
 final class Commit {
-    /**
-     * How long to wait for a response from the register. A commit takes about a millisecond; one
-     * that takes this long is read back.
-     */
+    /** How long a write may take before it is read back. A commit usually takes a millisecond. */
     static final Duration REGISTER_TIMEOUT = Duration.ofSeconds(1);
-    /** The delay before the register is read or written again. */
+
     static final Duration RETRY_DELAY = Duration.ofMillis(50);
 
     private final LaneServices services;

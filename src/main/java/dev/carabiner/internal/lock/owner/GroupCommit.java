@@ -63,7 +63,7 @@ final class GroupCommit {
             this.untilNanos = beganNanos + delayLimitNanos();
         }
 
-        /** Requires less than its own size, or rounds could only grow under a steady load. */
+        /** Requires fewer commands than this round had, or rounds could never shrink under load. */
         boolean allowsNextRound(int waiting) {
             return unconfirmed == 0 && waiting >= commands * 3 / 4;
         }

@@ -25,7 +25,6 @@ import java.util.function.Predicate;
  * the waits and reclaims that coordinators resend while the shard cannot commit.
  */
 final class LaneInbox {
-    /** How many commands may wait. */
     static final int COMMAND_LIMIT = 20_000;
 
     /** The commands allowed when the memory is full, so that a stuck shard cannot stop others. */
@@ -114,16 +113,17 @@ final class LaneInbox {
         return Optional.empty();
     }
 
-    /** A member that drains sends its callers away. Only its earlier reclaims have their tickets. */
     private boolean replaces(LockCommand command, LockCommand earlier) {
+        // A draining member sends its callers away, so its later reclaims lack their waits. If such
+        // a reclaim replaced an earlier one, those waits would lose their places in the queue.
         return earlier.origin().number() < command.origin().number()
                 && !(command instanceof LockCommand.Reclaim
                         && mayBeDraining.test(command.origin().coordinator()));
     }
 
     /**
-     * Whether this is another copy of one attempt to release or break. Once the tombstone is gone, it
-     * would get a different reply. That might arrive first, at a coordinator that knows of no retry.
+     * Whether this is another copy of one attempt to release or break. Once the tombstone is gone,
+     * the copy would get a different reply, which might reach the coordinator before the true one.
      */
     private boolean isRepeatedEnding(LockCommand command) {
         boolean ends = command instanceof LockCommand.Release
@@ -192,8 +192,8 @@ final class LaneInbox {
     }
 
     /**
-     * Begins with small batches, until the inbox is empty. Renewals have waited through the failover,
-     * and their replies would also wait for all else in their batch. Once they are few, batches double.
+     * Keeps batches small until the inbox is empty. Renewals have waited through the failover, and
+     * a reply waits for its whole batch. The size doubles after each batch with few renewals.
      */
     void startSlowly() {
         slowStart = OptionalInt.of(FIRST_BATCH_LIMIT);
@@ -239,8 +239,9 @@ final class LaneInbox {
         return batch;
     }
 
-    /** Until a new owner has the reclaims, each acquire has to queue, and needs a confirmation. */
     private boolean goesFirst(LockCommand command) {
+        // Reclaims go first in a slow start. Until a new owner has them, each acquire has to queue,
+        // and its grant needs a confirmation.
         return command instanceof LockCommand.Renewal
                 || (command instanceof LockCommand.Reclaim && slowStart.isPresent());
     }

@@ -27,6 +27,5 @@ interface LaneOutput {
     /** Replies to a handover request; {@code handed} is empty if there is nothing to hand over. */
     void handOver(String successor, int shard, Optional<HandoverState> handed);
 
-    /** Returns the listener for leases that have ended. */
     EndedLeases ended();
 }

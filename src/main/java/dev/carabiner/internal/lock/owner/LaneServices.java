@@ -27,7 +27,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What all lanes of one member share. */
+/** The services, limits and memory budgets that all lanes of one member share. */
 public final class LaneServices {
     /** The bytes of shards to claim or hand over in one iteration: about 2,000 leases. */
     private static final int MOVE_LIMIT = 256 << 10;
@@ -111,7 +111,6 @@ public final class LaneServices {
         return timers;
     }
 
-    /** Returns the result of a write, but fails if it takes too long. */
     Future<Boolean> withTimeout(Future<Boolean> write) {
         return deadlines.within(registerTimeout(), "write of a shard", write);
     }
@@ -171,7 +170,6 @@ public final class LaneServices {
         return ring;
     }
 
-    /** Whether this view of the ring makes this member the owner of the shard. */
     boolean owns(RingView view, int shard) {
         return Shards.owner(view, shard)
                 .filter(owner -> owner.id().equals(memberId))
@@ -199,7 +197,6 @@ public final class LaneServices {
         return memory.waits();
     }
 
-    /** Maps commands to their requests, for the log. */
     RequestLogContext logContext() {
         return logContext;
     }

@@ -75,7 +75,6 @@ public final class RequestLogContext {
                 .toList());
     }
 
-    /** Some requests, for a line in the log. */
     record Requests(List<RequestId> ids) {
         Requests {
             ids = List.copyOf(ids);

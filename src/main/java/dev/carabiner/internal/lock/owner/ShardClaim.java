@@ -38,10 +38,7 @@ import org.jspecify.annotations.Nullable;
  * the owner, the leader reads nothing: its write fails if any other member has claimed the shard.
  */
 final class ShardClaim {
-    /**
-     * How long a former owner may stay silent before this member claims a small shard without
-     * a handover.
-     */
+    /** How long the owner of a small shard may stay silent before a claim skips the handover. */
     static final Duration HANDOVER_TIMEOUT = Duration.ofMillis(500);
 
     /** How long a whole handover may take while its parts keep coming, or if the shard is large. */
@@ -54,7 +51,8 @@ final class ShardClaim {
      */
     private static final Duration RING_AGE_LIMIT = Duration.ofSeconds(5);
 
-    /** The request, and two commits of a follower: its batch in flight, and the handover. */
+    // One round trip for the request, and two for each commit of an owner that is a follower. The
+    // owner commits twice: its batch in flight, and the handover.
     private static final int TRIPS_OF_A_HANDOVER = 5;
 
     /** About 250 leases. */
@@ -223,8 +221,9 @@ final class ShardClaim {
                 && view.members().stream().anyMatch(member -> member.id().equals(owner));
     }
 
-    /** A shard serves nobody while it moves. If all large ones moved together, each would take as long as all. */
     private void requestInTurn(Ownership.OwnerEpoch former, Buffer value) {
+        // A shard serves nobody while it moves. So large shards move a few at a time, or each would
+        // be unavailable until all had moved.
         isLarge = value.length() >= LARGE_SHARD_BYTES;
         if (!isLarge || !handsOverInTurns(former) || hasTurn()) {
             requestHandover(former);
@@ -246,8 +245,9 @@ final class ShardClaim {
         }
     }
 
-    /** Commands that wait here reach no owner, so their leases would expire. Members of 0.4.0 send them at once. */
     private boolean hasTurn() {
+        // A claim with queued commands goes out of turn: no owner serves them, so their leases
+        // would expire. Coordinators of 0.4.0 send their commands to the successor at once.
         return services.takeTurn(outcome.future()) || !inbox.isEmpty();
     }
 
@@ -276,8 +276,9 @@ final class ShardClaim {
         handoverTimer = Optional.of(services.timers().after(silence, this::onSilence));
     }
 
-    /** A large shard takes long to commit. A claim that raced with that would write it twice, and take longer. */
     private void onSilence() {
+        // The former owner takes long to commit a large shard, so keep waiting. A claim that raced
+        // with that commit would write the shard twice, and take longer.
         if (isLarge
                 && handoverEndNanos - services.nowNanos() > 0
                 && isAnother(
