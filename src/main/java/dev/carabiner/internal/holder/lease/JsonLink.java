@@ -156,7 +156,9 @@ public final class JsonLink implements LockLink {
             checkedHoldMillis = millis;
             holdCheck = probeHold(unused, millis);
         }
-        return holdCheck; // Shared, or a burst of acquires would crowd out the real renewals.
+        // Concurrent checks of the same hold share one probe. A probe is a renewal, so one for each
+        // acquire of a burst would delay the renewals of real leases.
+        return holdCheck;
     }
 
     private Future<Void> probeHold(LeaseKey unused, long millis) {

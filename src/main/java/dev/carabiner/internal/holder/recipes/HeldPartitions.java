@@ -22,7 +22,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** The partitions of one participant, each from the grant of its lease to the release. */
+/** Runs the partitions that one participant holds, each from its grant to its release. */
 final class HeldPartitions {
     private static final int ATTEMPT_LIMIT = 6;
 

@@ -101,7 +101,6 @@ final class LeasedRun {
         return lost;
     }
 
-    /** Stops the work if it is no longer wanted. */
     void stopIfUnwanted() {
         if (phase == Phase.RUNNING && !wanted.getAsBoolean()) {
             stop();

@@ -76,7 +76,6 @@ final class Participation {
 
         Future<List<String>> heldNames();
 
-        /** Reads the participants of the group again. */
         void readGroup();
     }
 
@@ -240,7 +239,8 @@ final class Participation {
             if (runs.retained() < share.quota()) {
                 return Future.succeededFuture(backoff.next());
             }
-            // In a large group, those that have their share leave the members' time to those that do not.
+            // In a large group, a participant that has its share polls less often. The members then
+            // have more time for the participants that still lack partitions.
             return Future.succeededFuture(
                     free.isEmpty()
                             ? PollPace.stretched(POLL_INTERVAL, group.size())
@@ -301,7 +301,7 @@ final class Participation {
         });
     }
 
-    /** Runs before the release, so that no round fills the room before the rest has begun. */
+    /** Runs before the release, so that no round takes another partition before a rest begins. */
     private void ended(int partition, LeasedRun.Outcome outcome) {
         if (outcome != LeasedRun.Outcome.STOPPED) {
             share.failed(partition, context.nanoTime());

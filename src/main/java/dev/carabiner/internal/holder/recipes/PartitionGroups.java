@@ -206,7 +206,7 @@ public final class PartitionGroups {
         @Override
         public Future<Void> close() {
             Promise<Void> promise = context.promise();
-            // The handler of entities is our own, and never waits for this.
+            // Entities use Carabiner's own handler, which never waits for this close().
             Runnable watchCalls = names.isOfEntities() ? () -> {} : runs.calls().watchClose(promise::tryComplete);
             context.run(
                     () -> {

@@ -39,7 +39,7 @@ final class PartitionShare {
     /** Spaces out the offers of adopted partitions to the others, who may have recovered. */
     private final Backoff offerBackoff = new Backoff(Duration.ofSeconds(30), Duration.ofMinutes(10));
 
-    /** As long as the pauses between offers, so that a participant that has recovered takes the next. */
+    /** No longer than the pauses between offers, so a recovered participant takes the next one. */
     private final Backoff restBackoff = new Backoff(Duration.ofSeconds(30), Duration.ofMinutes(5));
 
     private long restEndNanos;
@@ -143,8 +143,9 @@ final class PartitionShare {
         return chosen;
     }
 
-    /** In a large group, those below their quota have neighbouring ranks. The golden ratio spreads any run of ranks. */
     private int offsetAmong(int free) {
+        // In a large group, the participants below their quota have neighbouring ranks. The golden
+        // ratio spreads their offsets over all free partitions.
         return participants > PollPace.SMALL_GROUP
                 ? (int) (rank * GOLDEN_RATIO % 1 * free)
                 : rank * free / participants;

@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
  *
  * <p>A process in a crash loop joins again and again, and each of its places lasts for a time to
  * live. It would get most of the partitions, and run none. So if two younger participants in a row
- * have gone soon after they joined, the next ones count only once they have stayed. That is safe
- * beside any other rule, because counting fewer only raises the own quota.
+ * have gone soon after they joined, the next ones count only after a probation. Participants need
+ * not agree on this, because one that counts fewer others only raises its own quota.
  */
 final class Probation {
     private static final Duration MIN_LENGTH = Duration.ofSeconds(30);
@@ -37,11 +37,7 @@ final class Probation {
         this.shortLivedNanos = nowNanos - MEMORY_FACTOR * lengthNanos;
     }
 
-    /**
-     * Returns the participants that count.
-     *
-     * @param all in the order of their tokens; one of them has the own token
-     */
+    /** @param all in the order of their tokens; one of them has {@code ownToken} */
     List<Participant> counted(List<Participant> all, long ownToken, long nowNanos) {
         Set<Long> tokens = all.stream().map(Participant::token).collect(Collectors.toSet());
         Map<Long, Long> gone = new TreeMap<>(sinceNanos);

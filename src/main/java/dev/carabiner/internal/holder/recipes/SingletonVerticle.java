@@ -100,8 +100,9 @@ public final class SingletonVerticle implements SingletonDeployment {
         return promise.future();
     }
 
-    /** The verticle's start() may be the caller, and wait for the promise. Only time tells. */
     private void completeIfStartHangs(Term started, Promise<Void> promise) {
+        // The verticle's own start() may have called close(), and wait for it. That deadlock looks
+        // like a slow start, so close() completes after a timeout.
         context.after(TroubleLog.HUNG_TIMEOUT, () -> {
             if (started.starting) {
                 promise.tryComplete();
@@ -225,7 +226,7 @@ public final class SingletonVerticle implements SingletonDeployment {
                     }));
         }
 
-        /** Ends the term if other code has undeployed the verticle, as after a failed start. */
+        /** Ends the term, as a failed start does, if other code has undeployed the verticle. */
         private void undeployed() {
             if (!stopping) {
                 stopping = true;
