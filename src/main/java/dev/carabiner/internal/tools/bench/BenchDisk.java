@@ -29,7 +29,6 @@ final class BenchDisk implements AutoCloseable {
         return new BenchDisk(Files.createTempDirectory(parent.toAbsolutePath(), "carabiner-bench"));
     }
 
-    /** Makes an empty directory. */
     Path newDirectory() throws IOException {
         return Files.createTempDirectory(root, "data");
     }

@@ -24,7 +24,7 @@ final class BenchProcess implements AutoCloseable {
     private static final Duration RESPONSE_TIMEOUT = Duration.ofMinutes(4);
 
     private static final long END_TIMEOUT_SECONDS = 5;
-    /** Higher exit statuses are this number and that of a signal. */
+    /** A process that a signal has ended exits with this number plus that of the signal. */
     private static final int SIGNALLED = 128;
 
     private final Process process;
@@ -57,9 +57,7 @@ final class BenchProcess implements AutoCloseable {
         end.map(IllegalStateException::new).ifPresent(response::tryFail);
     }
 
-    /**
-     * Says how the process has ended. If a signal did it, the last words are about something else.
-     */
+    /** Describes the exit. After a signal it omits the last line of output, which is unrelated. */
     private String awaitEnd() {
         int status = process.onExit().join().exitValue();
         boolean signalled = status > SIGNALLED;
@@ -88,7 +86,7 @@ final class BenchProcess implements AutoCloseable {
             orders.write(order.encode() + "\n");
             orders.flush();
         } catch (IOException gone) {
-            // The reader notices too, and knows the last words.
+            // The reader thread fails the response, with the process's last line of output.
         }
         end.map(IllegalStateException::new).ifPresent(expected::tryFail);
         return expected.future();

@@ -61,7 +61,6 @@ final class BenchSettings {
         return List.of(ofPeer(1).get(0).put("directory", disk.newDirectory().toString()));
     }
 
-    /** Returns the order for each of so many drivers of a peer. */
     static List<JsonObject> ofPeer(int drivers) throws IOException {
         JsonObject order = Order.START
                 .json()

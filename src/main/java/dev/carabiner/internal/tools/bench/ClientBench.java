@@ -83,7 +83,7 @@ record ClientBench(Stage stage) {
             MeasuredCluster cluster = stage.clusters().started(setup);
             List<BenchProcess> all = new ArrayList<>(cluster.members());
             List<String> urls = cluster.urls();
-            // The baseline's client stays at a random member, so it takes each in turn.
+            // The baseline's client stays at one member, so each time slot gives it the next one.
             JsonObject addressed =
                     order.copy().put("urls", String.join(",", urls)).put("url", urls.get(slot.number() % urls.size()));
             if (setup == Setup.PRODUCTION) {

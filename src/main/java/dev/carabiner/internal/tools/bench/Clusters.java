@@ -49,8 +49,9 @@ final class Clusters implements AutoCloseable {
                     Api.GET_LOCK.separate(64),
                     Api.LOCKS.separate(1),
                     Api.LOCKS.separate(64));
-            // Redisson has one JVM to compile for, where the others share the processors among three.
-            // Members that wait for a disk run their code less often, so the compilers begin later.
+            // Redisson needs half the warm-up: it compiles in one JVM, where the others have three.
+            // Durable members need twice as much: they wait for the disk, so their code gets hot
+            // later.
             Duration whole = rounds.warmUp()
                     .multipliedBy(setup == Setup.DURABLE ? 2 : 1)
                     .dividedBy(setup == Setup.REDISSON || setup == Setup.REDISSON_REPLICA ? 2 : 1);

@@ -129,7 +129,7 @@ final class Contest {
 
     /**
      * On a slow machine, the compilers need much longer than the fixed warm-up. They must be quiet
-     * for a whole circuit, because the turns of a circuit load different members.
+     * for a whole circuit, because its time slots put the callers on different members.
      */
     private void awaitCompilers(Side.Work work) throws Exception {
         long turns = rounds.compilerTimeout().dividedBy(rounds.each());

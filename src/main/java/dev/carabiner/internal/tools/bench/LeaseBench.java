@@ -45,7 +45,7 @@ record LeaseBench(Stage stage, MeasuredCluster cluster) {
         Side others = new Side("no leases", slot -> cluster.work(Api.LOCKS.separate(64), slot));
         List<Series> settled = new ArrayList<>();
         List<Series> results = stage.contest().around(others, burden, () -> cluster.askAll(keep), () -> {
-            // The first rounds have met the shards while they spread, and new owners that are cold.
+            // Measure again: in the first rounds, shards were still moving to cold owners.
             settled.addAll(stage.contest()
                     .play(
                             List.of(new Side(burden, others.work())),

@@ -77,7 +77,7 @@ record LockBench(Stage stage) {
                 side(Setup.PLAIN, callers),
                 side(Setup.REDISSON, callers),
                 side(Setup.BASELINE, callers),
-                // With fewer turns than this build, the baseline would be less warm.
+                // With fewer time slots than this build, the baseline would be less warm.
                 stage.clusters().side("baseline, `getLock`", Setup.BASELINE, Api.GET_LOCK.separate(callers)));
     }
 

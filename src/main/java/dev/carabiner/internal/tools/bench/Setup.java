@@ -33,7 +33,7 @@ enum Setup {
     PREVIOUS_CLIENT("client of 0.2.0"),
     /** Three members of a release. They follow the same orders, so those must stay compatible. */
     BASELINE("baseline"),
-    /** Three members of the latest release. */
+    /** Three members of release 0.2.0. */
     PREVIOUS("0.2.0"),
     PLAIN("plain `SharedData`"),
     REDISSON("Redisson"),

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
-/** What each load is measured with. */
+/** The settings, clusters and reports that all loads of one run share. */
 record Stage(Rounds rounds, Bench.Extent extent, Contest contest, Clusters clusters, Figures figures, Chart chart) {
     /** Returns these variants of a load in a full run, and otherwise none. */
     int[] ifFull(int... variants) {

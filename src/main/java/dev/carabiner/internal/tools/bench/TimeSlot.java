@@ -9,7 +9,7 @@ import java.time.Duration;
  * @param number rises from round to round, and decides where the callers are
  */
 record TimeSlot(int number, Duration length) {
-    /** After so many turns, each of three members has had the callers. */
+    /** After so many time slots, the callers have run on each of three members. */
     static final int CIRCUIT = 4;
 
     Place callers() {

@@ -23,7 +23,6 @@ record Usage(Duration cpu, Map<Path, Long> switches, Optional<Long> writtenBytes
     private static final Pattern WRITTEN = Pattern.compile("(?m)^wchar:\\s*(\\d+)");
     private static final Pattern RESIDENT_KIB = Pattern.compile("(?m)^VmRSS:\\s*(\\d+)");
 
-    /** What was used between two moments. */
     record Difference(Duration cpu, long switches, Optional<Long> writtenBytes) {}
 
     /** Returns nothing if the system does not tell, as without {@code /proc}. */

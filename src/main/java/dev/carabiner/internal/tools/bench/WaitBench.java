@@ -61,10 +61,11 @@ final class WaitBench {
         BenchProcess owner = cluster.leader();
         BenchProcess coordinator = cluster.at(Place.FOLLOWER, slot);
         String lock = MeasuredCluster.locksOf(owner, 1).getString(0);
-        // What a member makes only for its first queue is no cost of a wait.
+        // Serve a small queue first, so that one-time allocations do not count as a cost of waits.
         coordinator.ask(Order.QUEUE.json().put("name", lock).put("count", count / 100));
         coordinator.ask(Order.GRANT_ALL.json());
-        // The queue may take all the waits that its coordinator allows.
+        // The other caller runs at the leader, because the queue may fill the follower's wait
+        // limit.
         TimeSlot others = slot.at(Place.LEADER);
         before = before.plus(cluster.work(Api.LOCKS.separate(1), others));
 
@@ -74,7 +75,7 @@ final class WaitBench {
         figures.put(Figure.SECONDS, seconds);
         figures.put(Figure.RATE, count / seconds);
         queue = queue.plus(Sample.of(figures).at(Place.FOLLOWER));
-        // Only now, because serving the queue warms this path, which would flatter the queue.
+        // Measure this after the queue has warmed the code. A cold run would flatter the queue.
         hot = hot.plus(cluster.work(Api.LOCKS.hot(lock, 16, Duration.ZERO), slot));
     }
 
