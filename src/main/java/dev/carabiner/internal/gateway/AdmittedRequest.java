@@ -10,13 +10,12 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * One HTTP request that has passed the checks at the entry of the gateways, on its way through
- * the router.
+ * One HTTP request that has passed the {@code RequestFilter}, on its way through the router.
  *
  * @param target the target as the client sent it, below the path at which the router is mounted.
  *     Routes take names from it, never from the context, whose paths are normalised
  * @param base the path of the router as clients see it, without a slash at the end
- * @param rates has counted the request already, unless it is {@link RenewalsAndReleases}
+ * @param rates has counted the request already, unless it is one of {@link RenewalsAndReleases}
  */
 public record AdmittedRequest(
         RoutingContext context,
@@ -66,7 +65,7 @@ public record AdmittedRequest(
 
     /** Sets what to do if the client disconnects before it has its response. */
     public void whenGone(Runnable action) {
-        // The response has room for one handler only, and the router needs it.
+        // Not response.closeHandler: a response has only one, and the router uses it.
         context.addEndHandler(over -> {
             if (over.failed()) {
                 action.run();

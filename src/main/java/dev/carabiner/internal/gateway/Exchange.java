@@ -48,7 +48,7 @@ public record Exchange(HttpServerRequest request, Map<String, String> query, Res
         response.setStatusCode(status)
                 .putHeader("Content-Type", "application/json")
                 .putHeader("Content-Length", Integer.toString(bytes.length())); // Set explicitly, for HEAD.
-        // Without the header, OkHttp repeats a request after 408 by itself, and so waits twice.
+        // Without Retry-After, OkHttp repeats a request after a 408 by itself, and so waits twice.
         if (status == ErrorCode.UNAVAILABLE.status()
                 || status == ErrorCode.TOO_MANY.status()
                 || status == ErrorCode.TIMEOUT.status()) {

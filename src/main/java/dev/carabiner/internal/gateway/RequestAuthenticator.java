@@ -101,8 +101,8 @@ public final class RequestAuthenticator {
     }
 
     /**
-     * Finds out who has sent a request, and counts the request. The {@link RenewalsAndReleases} of a known caller
-     * is left to its route.
+     * Finds out who has sent a request, and counts it against the rate. It skips the
+     * {@link RenewalsAndReleases} of a known caller, which their routes count.
      *
      * @throws OperationFailure {@code too_many}
      */

@@ -44,7 +44,6 @@ public final class TrustedProxies {
 
     private final List<Network> networks;
 
-    /** A network of addresses, such as {@code 10.0.0.0/8}. */
     private static final class Network {
         private final byte[] address;
         private final int bits;
@@ -191,7 +190,7 @@ public final class TrustedProxies {
         return bytes != null && networks.stream().anyMatch(network -> network.contains(bytes));
     }
 
-    /** An IPv4 address that is written as an IPv6 one counts as what it is. */
+    /** Parses an IP address; null if it is none. An IPv4-mapped address gives its four bytes. */
     static byte @Nullable [] bytes(String address) {
         byte[] bytes = NetUtil.createByteArrayFromIpAddressString(address);
         boolean mapped = bytes != null

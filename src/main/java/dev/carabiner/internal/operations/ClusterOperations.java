@@ -14,7 +14,7 @@ public interface ClusterOperations {
     /** Whether the quorum is lost, so that no register can be read or written. */
     boolean isQuorumLost();
 
-    /** Names a lost quorum first in an {@code unavailable}, whose own message is then only a symptom. */
+    /** Prefixes an {@code unavailable} with "no quorum" if that is its real cause. */
     default Throwable explain(Throwable cause) {
         return cause instanceof OperationFailure failure && failure.code() == ErrorCode.UNAVAILABLE && isQuorumLost()
                 ? new OperationFailure(

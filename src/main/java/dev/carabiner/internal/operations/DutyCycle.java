@@ -13,10 +13,10 @@ import java.util.function.Supplier;
  * bounds how many steps wait. Used on the coordination context.
  */
 final class DutyCycle {
-    /** The loop also has to encode the result, which takes about as long as the step. */
+    /** The ratio of pause to step. The loop needs about one more step's time for encoding. */
     private static final int PAUSE_FACTOR = 3;
 
-    /** A longer step has more likely waited for a loop that the application had blocked. */
+    /** The longest pause. A very long step has probably just waited for a blocked loop. */
     private static final Duration PAUSE_LIMIT = Duration.ofSeconds(2);
 
     private final Timers timers;

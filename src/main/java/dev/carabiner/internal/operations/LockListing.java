@@ -92,7 +92,6 @@ final class LockListing {
         return Future.all(replies).map(all -> NameSelection.of(args, all.list()));
     }
 
-    /** One page while it is being read. */
     private final class PageReader {
         private final int entryLimit;
         private final Promise<Page> page = Promise.promise();

@@ -330,8 +330,9 @@ public final class LockOperations {
     }
 
     /**
-     * Makes a call once the acquire of its lease has left the coordinator's backlog, by the
-     * ordering rule. A call with a token takes the acquire along. Any other waits.
+     * Makes a call once the acquire of its lease has left the coordinator's backlog, so that it
+     * cannot overtake the acquire. If the call has a fencing token, the coordinator sends the
+     * acquire at once. Otherwise the call waits.
      *
      * @param call gets the time of that wait, which counts toward its timeout
      */

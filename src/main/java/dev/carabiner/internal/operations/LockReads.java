@@ -20,8 +20,9 @@ import java.util.function.Supplier;
  * ones in a {@link DutyCycle}.
  *
  * <p>The size of a result is known only after the read. Small and large results then wait in
- * separate {@link FairQueue}s. A small one waits as it is, while there is room. Any other would fill the
- * heap, so it is dropped, and read again in its turn. Used on the coordination context.
+ * separate {@link FairQueue}s. A small result stays in memory while its queue has room. Any other
+ * result that must wait is dropped and read again in its turn, because keeping it would fill the
+ * heap. Used on the coordination context.
  */
 public final class LockReads {
     /** A result up to this size costs no more than any other response, and is built at once. */
@@ -101,7 +102,7 @@ public final class LockReads {
         private final FairQueue large =
                 new FairQueue(locks.timers(), LARGE, locks.coordinator().capacity()::refuse);
         private final DutyCycle largeBuilds = new DutyCycle(locks.timers(), locks.ticker());
-        /** What was large when it was last read, for as long as reads of it wait or run. */
+        /** The queries whose last result was large, kept while reads of them wait or run. */
         private final Map<Object, LargeQuery> largeQueries = new HashMap<>();
 
         Future<JsonObject> serve(Object query, Reader reader, Supplier<Future<UnencodedResult>> read) {

@@ -136,7 +136,6 @@ public final class MemberOperations implements Operations {
         return lockOperations;
     }
 
-    /** Creates the watch of one session. */
     SessionWatch newWatch(Supplier<Principal> reader, BiConsumer<String, JsonObject> events) {
         return new SessionWatch(locks.watches(), reads, locks.timers(), reader, events);
     }

@@ -32,7 +32,7 @@ record NameSelection(List<LockName> names, Optional<LockName> next) {
     }
 
     static NameSelection of(ListArgs args, List<LockReply.Names> replies) {
-        // Beyond the last name of a shard that has more, names may be missing.
+        // If a shard has more names than it sent, the page must end at the last one that it sent.
         Optional<LockName> end = replies.stream()
                 .filter(LockReply.Names::more)
                 .map(reply -> reply.names().get(reply.names().size() - 1))

@@ -19,7 +19,7 @@ import java.util.function.Function;
  */
 final class RequestPacer {
     private static final int ITERATION_LIMIT = 512;
-    /** The same while an owner is silent. New requests could only queue, and the failover needs the loop. */
+    /** The limit while an owner is silent: requests would only queue, and delay the failover. */
     private static final int FAILOVER_LIMIT = 16;
 
     private static final int QUEUE_LIMIT = 100_000;

@@ -110,7 +110,8 @@ public final class SessionLeases {
         Map<Integer, List<Renewal>> byShard = new LinkedHashMap<>();
         Arrays.fill(outcomes, failed(LockOperations.noReply()));
         List<Future<?>> calls = new ArrayList<>();
-        // After the response, the holder retries what has failed. Both attempts would double the load.
+        // Stop retrying once the response has left. The holder then retries the failed renewals
+        // itself, and retries by both would double the load.
         Promise<Void> done = Promise.promise();
         BooleanSupplier isAwaited = () -> !closed && !done.future().isComplete();
 
@@ -149,8 +150,8 @@ public final class SessionLeases {
     }
 
     /**
-     * Completes {@code done} when all calls have, or a while after the last that succeeded. A long
-     * timeout is for a slow cluster: one silent owner must not hold back the outcomes of the others.
+     * Completes {@code done} when all calls have ended, or a while after the last success. So one
+     * silent owner does not hold back the other outcomes for the whole timeout, which may be long.
      */
     private void awaitAllButSilent(List<Future<?>> calls, Promise<Void> done) {
         Timers.Timer[] silence = {() -> {}};

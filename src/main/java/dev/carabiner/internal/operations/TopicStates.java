@@ -49,7 +49,6 @@ final class TopicStates {
         });
     }
 
-    /** Reads one topic. */
     private final class TopicReader implements Topic.Cases<Future<UnencodedResult>> {
         private final int entries;
         private final Object connection;

@@ -61,7 +61,7 @@ public final class BodyReader {
         }
         if (bytes.length() == 0
                 && (declaredLength(request) > 0 || HeaderCheck.isLast(request) || isMultipart(request))) {
-            // A form, for example. It must not count as a request without arguments.
+            // The handler has kept no bytes, as for a form. Do not treat that as an empty body.
             return Future.failedFuture(BadRequests.because(
                     "body",
                     "read by another handler of the application",
@@ -70,7 +70,7 @@ public final class BodyReader {
         return Future.succeededFuture(bytes);
     }
 
-    /** Such a body is never empty. HTTP/2 can send it without telling its length. */
+    /** A multipart body is never empty, but over HTTP/2 it may lack a Content-Length. */
     private static boolean isMultipart(HttpServerRequest request) {
         return String.valueOf(request.getHeader("Content-Type"))
                 .toLowerCase(Locale.ROOT)

@@ -95,7 +95,6 @@ public record Contract(Representation document, Representation messages, List<Op
                 .toList();
     }
 
-    /** Returns the operations of the OpenAPI document. */
     static List<ContractOperation> operations(JsonObject document) {
         Map<String, Op> ops = ContractOperation.ops();
         List<ContractOperation> found = new ArrayList<>();

@@ -36,7 +36,6 @@ final class ContractCompiler {
         Files.writeString(resources.resolve(Contract.MESSAGES), written(messages));
     }
 
-    /** Returns a YAML document as JSON. */
     @SuppressWarnings("unchecked") // Each key in it is a string; the statuses are quoted.
     static JsonObject parsed(String yaml) {
         return new JsonObject(

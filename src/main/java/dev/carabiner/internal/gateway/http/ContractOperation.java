@@ -45,7 +45,6 @@ final class ContractOperation {
         return Arrays.stream(Op.values()).collect(Collectors.toUnmodifiableMap(Op::label, Function.identity()));
     }
 
-    /** Reads the operation for this path and method. */
     static ContractOperation of(JsonObject document, Op op, String method, String path) {
         JsonObject item = document.getJsonObject("paths").getJsonObject(path);
         JsonObject operation = item.getJsonObject(method.toLowerCase(Locale.ROOT));
@@ -140,7 +139,6 @@ final class ContractOperation {
         return required.isEmpty() ? schema : schema.put("required", new JsonArray(List.copyOf(required)));
     }
 
-    /** The schema of the result. */
     JsonObject resultSchema() {
         return resolved(operation.getJsonObject("responses").getJsonObject("200"))
                 .getJsonObject("content")

@@ -28,7 +28,6 @@ public final class CrossOrigin {
         this.all = named.contains(ALL);
     }
 
-    /** Returns whether pages of that origin may use the gateway. */
     boolean allows(String origin) {
         return all || named.contains(origin.toLowerCase(Locale.ROOT));
     }

@@ -52,7 +52,6 @@ final class Dashboard {
         }
     }
 
-    /** Responds with the page. */
     void page(Exchange exchange) {
         respond(exchange, PAGE);
     }
@@ -62,7 +61,6 @@ final class Dashboard {
         respond(exchange, CLIENT);
     }
 
-    /** Responds with one of the other files. */
     void part(Exchange exchange, String name) {
         if (name.equals(PAGE) || !files.containsKey(name)) {
             throw new OperationFailure(

@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param names further names allowed in {@code Host}, besides loopback and the bound host
  * @param origins other origins whose pages may use the gateway, or {@code *}
  * @param tls the TLS settings; empty: clear text
- * @param proxies the proxies whose word counts
+ * @param proxies the proxies whose {@code X-Forwarded-*} headers are trusted
  * @param insecure whether clients elsewhere may do everything without authentication
  */
 public record GatewaySecurity(
@@ -40,8 +40,9 @@ public record GatewaySecurity(
     }
 
     /**
-     * The same without {@code *}, for callers whom a browser identifies by itself, as with cookies.
-     * Any page could act as such a user. Elsewhere a page must have the credential to send it.
+     * Returns a copy without the origin {@code *}, for routers where the application identifies
+     * callers. A browser sends cookies by itself, so any page could act as its user. A bearer token
+     * has no such risk, because the page must know it.
      */
     public GatewaySecurity withNamedOriginsOnly() {
         List<String> named =

@@ -52,8 +52,9 @@ public final class HostOriginCheck {
     /**
      * Checks the headers of a request.
      *
-     * @param client how the client has sent it. The host that a proxy has replaced is checked as
-     *     well as {@code Host}, not instead: a page in a browser beside the proxy could send one
+     * @param client how the client has sent it. This checks both {@code Host} and
+     *     {@code X-Forwarded-Host}, because a page in a browser on the proxy's host could forge the
+     *     latter
      * @throws OperationFailure {@code forbidden}, or {@code bad_request} for headers that
      *     cannot be read
      */

@@ -44,7 +44,7 @@ public final class MetricsEndpoint {
                         ErrorCode.UNAVAILABLE, "the metrics could not be collected: " + cause.getMessage())));
     }
 
-    /** Chooses OpenMetrics only if the client names it, and likes plain text no better. */
+    /** Chooses OpenMetrics only if the client names it, and does not rank plain text higher. */
     private static String preferred(List<MIMEHeader> accepted) {
         float open = weight(accepted, OPEN_METRICS).orElse(0f);
         float plain = weight(accepted, PLAIN)

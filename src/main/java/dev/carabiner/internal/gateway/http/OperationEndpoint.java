@@ -31,8 +31,8 @@ record OperationEndpoint(
     private static final Pattern INTEGER = Pattern.compile("(-?[0-9]{1,30})(?:\\.0{1,30})?");
 
     /**
-     * These operations refuse every value that the contract does, at a small part of the cost of its
-     * validator. So the validator sees only what they have refused.
+     * These operations skip the schema validator, because their own checks refuse the same values
+     * at a fraction of the cost. The validator runs only after a failure, to word the error.
      */
     private static final Set<Op> FREQUENT = EnumSet.of(Op.LOCK_ACQUIRE, Op.LOCK_RENEW, Op.LOCK_RELEASE);
 
@@ -40,7 +40,6 @@ record OperationEndpoint(
     private static final Set<ErrorCode> BEFORE_READING =
             EnumSet.of(ErrorCode.BAD_REQUEST, ErrorCode.FORBIDDEN, ErrorCode.UNAVAILABLE);
 
-    /** Whether a request has a body. */
     enum Body {
         ARGUMENTS,
         NONE
@@ -68,7 +67,7 @@ record OperationEndpoint(
             args.put(name, value);
         });
         SocketBound.refuse(op.label(), args);
-        // A router may have read a segment of dots as a step in the path, so no operation sees one.
+        // The schema refuses the names "." and "..", which a router may resolve as path steps.
         if (FREQUENT.contains(op) && !names.containsValue(".") && !names.containsValue("..")) {
             schema.checkNames(args);
         } else {
@@ -77,7 +76,7 @@ record OperationEndpoint(
         return args;
     }
 
-    /** Returns what puts a failure into the words of the contract, if that refuses the arguments too. */
+    /** Returns a function that replaces a failure by the schema's error, if the schema has one. */
     UnaryOperator<Throwable> explainer(JsonObject args) {
         if (!FREQUENT.contains(op)) {
             return UnaryOperator.identity(); // Retains no arguments, which may be large.

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Counts the {@link RenewalsAndReleases} that arrives over HTTP, which the checks at the entry
- * leave out.
+ * Counts {@link RenewalsAndReleases} over HTTP against the rate. The {@code RequestFilter} does not
+ * count them.
  */
 final class RequestCharge {
     private RequestCharge() {}

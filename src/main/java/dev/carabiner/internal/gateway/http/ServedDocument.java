@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * copy is large, and any client may ask for one, so they are kept. Thread-safe.
  */
 final class ServedDocument {
-    /** Clients choose the origin. Beyond so many copies, they get one that names only the path. */
+    /** Bounds the cache, since clients choose the origin. Further origins get a relative URL. */
     static final int COPY_LIMIT = 16;
 
     private final Representation written;
@@ -30,7 +30,7 @@ final class ServedDocument {
      * @param base the path of the gateway, without a slash at the end
      */
     Representation at(Optional<String> origin, String base) {
-        // Nothing in a base needs quotes, and an origin has none.
+        // The URL goes into YAML. A base needs no quoting, and an origin contains no quote.
         String url = base.isEmpty() ? origin.map(plain -> "'" + plain + "'").orElse("/") : base;
         Representation copy = copies.size() < COPY_LIMIT ? copies.computeIfAbsent(url, this::naming) : copies.get(url);
         if (copy != null) {

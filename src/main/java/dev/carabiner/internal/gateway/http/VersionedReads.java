@@ -58,7 +58,6 @@ final class VersionedReads {
         return new VersionedRead(context, topic, known, waitMillis);
     }
 
-    /** Runs a read. */
     Future<JsonObject> run(VersionedRead read, Session session, RequestId request) {
         Future<JsonObject> response = read.run(session, request);
         if (read.waits()) {

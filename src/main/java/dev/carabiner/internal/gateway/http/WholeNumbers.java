@@ -5,8 +5,8 @@ import io.vertx.json.schema.JsonFormatValidator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Validates {@code format: int64}. For a schema, 1e300 is an integer. Here it is one only if the
- * arguments of the operation can be read from it exactly.
+ * Validates {@code format: int64}. JSON Schema counts 1e300 as an integer. This format accepts only
+ * the numbers that an operation can read exactly as a {@code long}.
  */
 final class WholeNumbers implements JsonFormatValidator {
     @Override

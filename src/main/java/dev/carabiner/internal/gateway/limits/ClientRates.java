@@ -128,8 +128,8 @@ public final class ClientRates {
 
     /**
      * Returns how many tokens a socket of a limited client may borrow before it waits for them.
-     * With only one, a busy event loop would serve a socket once in each iteration, and the first
-     * socket would take the rest.
+     * With a limit of one, a waiting socket would get one request in each iteration of a busy loop,
+     * while the socket that came first used the rest of the rate.
      */
     public int borrowLimitOf(ClientKey client) {
         return rateOf(client) < MIN_RATE_FOR_BORROW_LIMIT ? 1 : BORROW_LIMIT;
@@ -158,7 +158,7 @@ public final class ClientRates {
      */
     void charge(ClientKey client, int leases, int paid, long nowNanos) {
         Buckets used = bucketsOf(client, nowNanos);
-        // Half of the limit, so that the client's sockets can still borrow.
+        // Cap this debt at half the delay limit, so that the client's sockets can still borrow.
         used.requests.charge(leases - paid, nowNanos, DELAY_LIMIT_NANOS / 2);
         used.waste.charge(leases, nowNanos, DEBT_LIMIT_NANOS);
     }

@@ -44,7 +44,6 @@ public final class ConnectionLimiter {
     /** The size of the table. Written by that event loop only. */
     private volatile int count;
 
-    /** The state of one connection. */
     private static final class Use {
         private final boolean refused;
         private boolean upgraded;

@@ -27,7 +27,7 @@ final class KnownLeases {
     private final AtomicLongArray entries = new AtomicLongArray(SLOTS);
     private final long seed = ThreadLocalRandom.current().nextLong();
 
-    /** The number by which the other methods know a lease. Each client has its own. */
+    /** Returns the key of a lease for the other methods. The key differs for each client. */
     long hash(ClientKey client, String lease) {
         return mix(mix(seed, client.text()) * 31, lease);
     }
@@ -45,7 +45,7 @@ final class KnownLeases {
         return overdueMillis(get(hash), nowMillis) >= 0;
     }
 
-    /** Marks a live lease until the next outcome, so that copies of a request do not all pass. */
+    /** Marks a lease as having a request in flight, so that copies of it do not pass for free. */
     void claim(long hash) {
         replace(hash, get(hash) | CLAIMED);
     }
@@ -60,7 +60,7 @@ final class KnownLeases {
         }
     }
 
-    /** Notes a renewal, and returns whether it was due. That of an unknown lease is. */
+    /** Records a renewal, and returns whether it was due. An unknown lease always counts as due. */
     boolean renewed(long hash, long ttlMillis, long nowMillis) {
         long entry = get(hash);
         long interval = Math.min(ttlMillis / 10, INTERVAL_LIMIT_MILLIS);
@@ -133,7 +133,7 @@ final class KnownLeases {
         return overdueMillis(entry, nowMillis) + ((entry & LIVE) == 0 ? Long.MAX_VALUE / 2 : 0);
     }
 
-    /** A difference in the width of the stored time, so that it stays correct when that wraps. */
+    /** Subtracts in the 38 bits of the stored time, so the result is right when the time wraps. */
     private static long overdueMillis(long entry, long nowMillis) {
         return ((nowMillis - (entry >> TIME_SHIFT)) << TIME_SHIFT) >> TIME_SHIFT;
     }

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Counts {@link RenewalsAndReleases} against the rate afterwards, when its outcome shows whether it
- * was needed. A due renewal, the end of a lease or a wait, and what the member could not serve are
- * free. May be used by several threads at once.
+ * Counts {@link RenewalsAndReleases} against the rate once their outcome shows whether they were
+ * needed. A request is free if it renews a lease that was due, ends a lease or a wait, or fails
+ * with {@code unavailable} or {@code too_many}. Thread-safe.
  */
 public final class RenewalCharges {
     private final ClientRates rates;

@@ -59,7 +59,6 @@ public final class ResponseBudget {
         return clock.getAsLong();
     }
 
-    /** Records that a reader begins to have unsent bytes. */
     void enlist(UnsentBytes reader) {
         readers.add(reader);
     }

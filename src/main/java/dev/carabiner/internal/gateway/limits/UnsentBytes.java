@@ -24,8 +24,8 @@ public final class UnsentBytes {
     private final ResponseBudget budget;
     private final Runnable close;
 
-    // Any thread that enforces the budget uses these two.
-    /** What the budget knows of {@code bytes}, or {@link #CLOSED}. */
+    // Other threads use the next two fields when they enforce the budget.
+    /** The value of {@code bytes} last reported to the budget; {@link #CLOSED} once evicted. */
     private final AtomicLong reported = new AtomicLong();
 
     private volatile long progressNanos;
@@ -58,7 +58,7 @@ public final class UnsentBytes {
         }
     }
 
-    /** Reports the exact count. Call this for writes that linger: many small rests add up. */
+    /** Reports the exact count. Call it for slow writes, whose unreported bytes would add up. */
     public void report() {
         long known = reported.get();
         if (known == CLOSED || known == bytes) {

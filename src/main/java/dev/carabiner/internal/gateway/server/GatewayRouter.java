@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 record GatewayRouter(
         Vertx vertx, Contract contract, WebGateways gateways, Health health, Optional<MetricsEndpoint> metrics) {
-    /** @param checks what every request must pass first */
+    /** @param filter checks every request before any route sees it */
     Router build(RequestFilter filter) {
         Router router = Router.router(vertx);
         filter.mount(router);

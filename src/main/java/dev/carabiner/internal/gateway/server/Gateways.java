@@ -92,7 +92,7 @@ public final class Gateways {
      * Closes all gateways. Requests in progress are answered, waits with {@code unavailable}, and
      * sockets are closed with 1001. Sessions end as closed by the server: leases live on, and waits
      * keep their places for callers that ask another member. Completes when the last connection is
-     * gone, within about 8 s.
+     * gone. Requests in progress can delay that by about 10 s.
      */
     public Future<Void> close() {
         return deployment.undeploy();

@@ -57,9 +57,9 @@ final class RequestFilter {
     private static final String PROBES = "health";
 
     /**
-     * Paths that programs read under any name or address of the member, and some without any.
-     * {@code Host} and {@code Origin} are not checked there: what these paths tell needs no right
-     * beyond that of a valid caller, and a foreign page can change nothing with them.
+     * The paths without a check of {@code Host} and {@code Origin}. Probes and scrapers use any
+     * name or address of the member, and some send no {@code Host}. Skipping the check is safe:
+     * these paths change nothing, and tell nothing that needs a scope.
      */
     private static final Pattern FOR_PROGRAMS = Pattern.compile("/(?:health/(?:live|ready)|metrics)(?:\\?.*)?");
 
@@ -237,7 +237,10 @@ final class RequestFilter {
                         && FOR_PROGRAMS.matcher(uri.substring(mount.length())).matches());
     }
 
-    /** The headers, with the {@code Host} that counts if the request has another place for it. */
+    /**
+     * Returns the headers, with {@code Host} taken from an absolute target if there is one. An
+     * HTTP/2 request without {@code Host} gets it from {@code :authority}.
+     */
     private static MultiMap headers(HttpServerRequest request) {
         Optional<String> named = RawTarget.authority(request.uri());
         if (named.isPresent() && request.headers().getAll("Host").size() <= 1) {
@@ -253,8 +256,9 @@ final class RequestFilter {
     }
 
     /**
-     * Refuses requests from elsewhere while everybody may do everything, as the member's own server
-     * does by not starting. A proxy on this host brings them to a loopback address.
+     * Refuses requests from other hosts while authentication is off. The member's own server does
+     * not start beyond loopback in that mode, but an application's server may. A proxy on this host
+     * can also forward such requests to a loopback address.
      */
     private static void requireLocal(HttpServerRequest request, ClientSide client) {
         SocketAddress reached = request.connection().localAddress();
@@ -292,8 +296,9 @@ final class RequestFilter {
     }
 
     /**
-     * The target below the mount point, as the client sent it. The application's router has found
-     * the mount point in a normalised path; a target that only looks like it after that is refused.
+     * The target below the mount point, as the client sent it. The application's router matches the
+     * mount point against the normalised path. This refuses a raw target that does not begin with
+     * it.
      */
     private static String below(String mount, String uri, RoutingContext context) {
         if (!mount.isEmpty() && !uri.startsWith(mount + "/")) {

@@ -70,17 +70,14 @@ final class WebGateways {
         byContext.put(context, pair(context, limiter));
     }
 
-    /** The HTTP gateway of the current context. */
     HttpGateway http() {
         return current().http;
     }
 
-    /** The WebSocket gateway of the current context. */
     WebSocketGateway webSocket() {
         return current().sockets;
     }
 
-    /** The number of open sockets. */
     int openSockets() {
         return sockets.now();
     }
@@ -102,7 +99,7 @@ final class WebGateways {
     }
 
     private Pair begin(Context context) {
-        // The connections of an application's server are its own affair: this limiter knows none.
+        // An application's server limits its own connections, so this limiter stays empty.
         Pair pair = pair(context, new ConnectionLimiter(settings.connections()));
         byContext.put(context, pair);
         Contexts.onClose(context, closed -> {

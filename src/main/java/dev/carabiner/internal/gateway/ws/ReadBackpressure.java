@@ -12,7 +12,6 @@ final class ReadBackpressure {
     private final Runnable resume;
     private final Set<Reason> reasons = EnumSet.noneOf(Reason.class);
 
-    /** The reasons to stop reading. */
     enum Reason {
         /** The client does not read its responses. */
         RESPONSES_UNREAD,

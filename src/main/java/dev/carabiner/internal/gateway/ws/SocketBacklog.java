@@ -32,7 +32,7 @@ final class SocketBacklog {
     private static final long SWEEP_DELAY_MILLIS = 1_000;
 
     private static final int SWEEP_LIMIT = 5_000;
-    /** More would delay the renewals in the urgent queue, when the waits of a burst end together. */
+    /** Bounds the promotion of expired waits: many at once would delay the urgent renewals. */
     private static final int PROMOTED_WAIT_LIMIT = 20;
 
     private final BacklogBudget budget;
@@ -106,7 +106,6 @@ final class SocketBacklog {
         }
     }
 
-    /** Removes and returns the acquires of this lease. */
     List<QueuedMessage> takeAcquires(String lease) {
         List<QueuedMessage> acquires = Stream.concat(urgent.of(lease).stream(), ordinary.of(lease).stream())
                 .filter(QueuedMessage::isAcquire)

@@ -32,10 +32,7 @@ final class SocketOutput {
     private final Runnable onRoom;
     private final UnsentBytes unsent;
     private final int pieceLimit;
-    /**
-     * Counted here: Vert.x checks the socket's own limit only after handling everything that it
-     * read at once.
-     */
+    /** The unsent bytes. Vert.x checks its own limit only after it has handled a whole read. */
     private long queued;
 
     private boolean full;

@@ -91,7 +91,6 @@ final class SocketPrincipal {
         return session.map(Session::welcome);
     }
 
-    /** See {@link Session#isOutdated}. */
     boolean isOutdated() {
         return session.isPresent() && session.get().isOutdated();
     }

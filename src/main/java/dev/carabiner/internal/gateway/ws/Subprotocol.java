@@ -44,9 +44,7 @@ interface Subprotocol {
     /** Encodes an event; empty if this subprotocol has no form for it. */
     Optional<String> event(String name, JsonObject data);
 
-    /** Receives what a message contains. */
     interface Listener {
-        /** Receives the request of a valid message. */
         void onRequest(Request request);
 
         /** Receives the response to an invalid message. */

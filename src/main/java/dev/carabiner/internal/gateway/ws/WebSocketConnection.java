@@ -52,7 +52,10 @@ final class WebSocketConnection {
     /** 401 as a close code, from the range that applications may define. */
     private static final short UNAUTHENTICATED = 4401;
 
-    /** How long replies may delay the close, if only the close moves the client's renewals and waits. */
+    /**
+     * How long replies may delay the close for a client without the event {@code leaving}. Such a
+     * client moves its renewals and waits to another member only after the close.
+     */
     private static final Duration BRIEF_DRAIN_TIMEOUT = Duration.ofSeconds(1);
 
     private final ServerWebSocket socket;
@@ -396,7 +399,7 @@ final class WebSocketConnection {
         }
     }
 
-    /** Only a new welcome can tell the client that it would now get its locks from other registers. */
+    /** Makes the client reconnect: only a new welcome tells it that the cluster id has changed. */
     private void closeIfOutdated() {
         if (principal.isOutdated()) {
             disconnect(SERVICE_RESTART, "the id of the cluster has changed");
