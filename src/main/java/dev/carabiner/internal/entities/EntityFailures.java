@@ -37,7 +37,7 @@ public final class EntityFailures {
         return inner;
     }
 
-    /** An exception with a message of its own is a failure of its own, after which the state is in doubt. */
+    /** An exception with its own message is no wrapper. It leaves the entity's state in doubt. */
     private static boolean isWrapper(Throwable failure) {
         return failure instanceof CompletionException
                 || failure instanceof ExecutionException

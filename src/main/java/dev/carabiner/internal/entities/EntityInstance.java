@@ -33,12 +33,12 @@ final class EntityInstance {
     private @Nullable Step step;
     private InstanceLimit.Room room = InstanceLimit.Room.NONE;
 
-    /** That of the deepest message since the instance was idle. Such a message waits for each step. */
+    /** The greatest depth of a message since the instance was idle. Each step inherits it. */
     private int depth;
 
     private boolean evicted;
 
-    /** Whether the loaded instance has run a handler or a timer. One that ends during its load still runs one. */
+    /** Whether a handler or timer has run. An instance that ends during its load still gets one. */
     private boolean hasRun;
 
     /** Whether a step is in progress, or is about to be taken. */
@@ -113,7 +113,7 @@ final class EntityInstance {
         }
     }
 
-    /** Tells the sender at once, for its later messages wait for this one. */
+    /** Fails the current message at once, because the sender's later messages wait for it. */
     void leaseLost() {
         EntityMessage message = handling;
         handling = null;
@@ -122,7 +122,6 @@ final class EntityInstance {
         }
     }
 
-    /** Returns the step that is in progress. */
     Optional<Step> step() {
         return Optional.ofNullable(step);
     }
@@ -203,7 +202,8 @@ final class EntityInstance {
     private void rest() {
         busy = false;
         if (entity != null) {
-            // The close for a stop keeps the depth, so that its calls admit no shallower ones.
+            // In a stopping partition, the close step inherits the depth. If that step calls
+            // entities, Admission then opens the partition only to calls as deep as those.
             depth = partition.isStopping() ? depth : 0;
             pool.rooms.idle(this);
         } else if (mailbox != null) {

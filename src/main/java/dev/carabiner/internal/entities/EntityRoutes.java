@@ -61,7 +61,10 @@ final class EntityRoutes {
         }
     }
 
-    /** A member that leaves is about to close its connections, and would leave a message in doubt. */
+    /**
+     * Drops the routes to members that are not active. A leaving member soon closes its
+     * connections, and the sender would not learn whether its message had arrived.
+     */
     private void followRing() {
         RingView view = ports.ring().get();
         if (view.version() != ringVersion) {

@@ -21,11 +21,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the messages of one context to the entities of one name. All messages of a key that are in
- * flight take the same route. When that changes, the later ones wait here until the earlier ones
- * are settled, and those that came back go first. Owned by that context.
+ * flight take the same route. When the route changes, later messages wait here until the earlier
+ * ones are settled. Messages that a host has returned are sent first. Owned by that context.
  *
- * <p>A stopping partition may take only calls of steps. Such a call takes the earlier messages of its
- * key along, so the order holds between a verticle and the steps of its entities.
+ * <p>A stopping partition may take only calls of steps. This class sends the earlier messages of
+ * the same key ahead of such a call, so the order holds between a verticle and the steps of its
+ * entities.
  */
 public final class EntitySender {
     /** How many messages may be unsettled, whether they wait or not. */
@@ -62,7 +63,7 @@ public final class EntitySender {
         UNKNOWN,
         /** The message was not delivered, and the caller is notified. */
         REFUSED,
-        /** It was not, and the caller still waits. */
+        /** The message was not delivered, and the caller still waits. */
         RETURNED
     }
 
@@ -121,7 +122,7 @@ public final class EntitySender {
                 .forEach(this::flush));
     }
 
-    /** Sends a message. Refuses it if it has to wait, and so many do already. */
+    /** Sends a message. Refuses it if it must wait and {@code maxWaiting} messages already do. */
     public void submit(Outgoing message, int maxWaiting) {
         KeyQueue known = queues.get(message.key());
         EntityRoutes.Route route = routes.of(message.key());

@@ -55,7 +55,7 @@ final class HostedPartition {
 
     /**
      * Whether the partition takes a message that names this opening. Only senders check the depth,
-     * because a call takes the earlier messages of its sender and key along.
+     * because they send a key's earlier, shallower messages ahead of an admitted call.
      */
     boolean takes(long named) {
         checkLease();
@@ -79,7 +79,7 @@ final class HostedPartition {
         return stopped.future();
     }
 
-    /** Ends the partition for good if its lease is not held. The news of that may still be on its way. */
+    /** Ends the partition for good if its lease is not held, even before {@code lost()} fires. */
     void checkLease() {
         if (!lost && !lease.isHeld()) {
             lost = true;
@@ -136,7 +136,7 @@ final class HostedPartition {
             return;
         }
         if (lost) {
-            // A late renewal may have revived the lease, and nobody would serve these keys.
+            // A late renewal may have revived the lease, which would keep other hosts out.
             Future<Void> unused = lease.release();
         } else if (admission != null) {
             stopped.tryComplete();

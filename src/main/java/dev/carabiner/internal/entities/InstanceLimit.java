@@ -21,7 +21,7 @@ import java.util.TreeMap;
  * thus has at most {@code 2 * maxInstances + 32} instances. Owned by the host's context.
  */
 final class InstanceLimit {
-    /** The share of the loans that belongs to no depth, and is for a queue that stands still. */
+    /** The index of the loans that belong to no depth. They serve a queue that has stalled. */
     private static final int RESERVE = 0;
 
     private static final int RESERVE_SIZE = 16;
@@ -34,10 +34,10 @@ final class InstanceLimit {
     /** Those that wait for a room, each with the depth of its deepest message. */
     private final Map<EntityInstance, Integer> queue = new LinkedHashMap<>();
 
-    /** Those of the queue that steps have called, by depth. */
+    /** The queued instances that a step has called, by depth. */
     private final NavigableMap<Integer, Set<EntityInstance>> called = new TreeMap<>();
 
-    /** Those that are closing for the queue. */
+    /** The idle instances that are closing to free rooms for the queue. */
     private final Set<EntityInstance> evicted = new HashSet<>();
 
     /** The instances in lent rooms, each with the share that its loan is from. */
@@ -121,9 +121,9 @@ final class InstanceLimit {
     }
 
     /**
-     * Gets a queue going that has stood still since the last sweep. A close may hang, or an
-     * instance in a lent room may stay busy. Or a deep call waits behind a step that runs for a
-     * shallow one, and whose own call gets no loan.
+     * Lends a reserve room to a called instance if the queue has stalled since the last sweep. It
+     * stalls if a close hangs, or an instance in a lent room stays busy. It also stalls if a deep
+     * call waits behind a shallow step whose own call gets no loan.
      */
     void sweep() {
         evicted.clear();

@@ -101,7 +101,7 @@ final class InstancePool {
             sweepAfter(Timers.NEXT_ITERATION);
             return;
         }
-        // Otherwise one entity that hangs would use up the room for the messages of all.
+        // Fail expired messages, or one hung entity would use up maxWaiting for all keys.
         List.copyOf(withMail)
                 .forEach(instance -> instance.failWaiting(
                         message -> now - message.deadlineNanos() >= 0, EntityMessage.Failure.REFUSED, EXPIRED));

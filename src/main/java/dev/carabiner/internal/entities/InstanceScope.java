@@ -66,7 +66,6 @@ public final class InstanceScope {
         return ending;
     }
 
-    /** Drops the timers. */
     void close() {
         closed = true;
         if (armed != null) {

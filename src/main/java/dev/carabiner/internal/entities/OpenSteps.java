@@ -71,7 +71,10 @@ final class OpenSteps {
         ports.observer().levels(levels);
     }
 
-    /** If the code blocks after its call has returned, any step may be the cause. */
+    /**
+     * If the host's thread is blocked, logs the hung step whose code it is calling. If there is no
+     * such call, a callback of any step may be blocking, so this logs the oldest hung steps.
+     */
     synchronized void reportIfBlocked() {
         if (steps.isEmpty() || ports.ticker().nanoTime() - publishedNanos < SILENCE_TIMEOUT.toNanos()) {
             return;

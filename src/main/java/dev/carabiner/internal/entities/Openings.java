@@ -21,7 +21,10 @@ public record Openings(int count, Map<Integer, Opening> byPartition) {
      */
     public record Opening(long number, int leastDepth) {}
 
-    /** Cuts the space of XXH3, whichever hash the ring uses. This never changes: tokens in users' stores depend on it. */
+    /**
+     * Splits the range of XXH3 evenly, whichever hash the ring uses. This must never change: users
+     * store fencing tokens by key, and tokens are comparable only within one partition.
+     */
     public static int partitionOf(String key, int count) {
         return (int) (((RingHash.XXH3.hashOf(key) >>> 32) * count) >>> 32);
     }
@@ -36,7 +39,7 @@ public record Openings(int count, Map<Integer, Opening> byPartition) {
         return new Openings(bytes.getInt(0), byPartition);
     }
 
-    /** Returns those for messages of any depth. Release 0.2.0 can read no others. */
+    /** Returns the openings that admit every depth. Release 0.2.0 can read no others. */
     public Openings unrestricted() {
         Map<Integer, Opening> open = new HashMap<>(byPartition);
         open.values().removeIf(opening -> opening.leastDepth() > 0);

@@ -68,7 +68,7 @@ final class BusCodecs {
             MessageCodec<Object, Object> codec = codec(body, null, true);
             ofVertx.put((int) codec.systemCodecID(), codec);
         }
-        ofVertx.remove(NAMED); // Where the application has told the event bus to use a codec of its own.
+        ofVertx.remove(NAMED); // Present if the application has its own codec for one of these.
     }
 
     /**

@@ -25,7 +25,6 @@ public final class ByteBudget {
         return false;
     }
 
-    /** Gives back what a message took. */
     void free(int length) {
         used.addAndGet(-length - OVERHEAD);
     }

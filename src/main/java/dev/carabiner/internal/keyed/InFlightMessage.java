@@ -4,7 +4,7 @@ import dev.carabiner.internal.ports.Timers;
 import io.vertx.core.Completable;
 import org.jspecify.annotations.Nullable;
 
-/** One message of a lane, until it is settled. Only the context of the lane changes it. */
+/** One message of a lane ({@link OrderedSender}), until it is settled. Owned by its context. */
 final class InFlightMessage<R> {
     final KeyedRequest request;
     final Completable<R> response;

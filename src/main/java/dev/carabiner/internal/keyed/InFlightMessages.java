@@ -57,7 +57,6 @@ final class InFlightMessages<R> {
         return all;
     }
 
-    /** Removes and returns all messages. */
     List<InFlightMessage<R>> removeAll() {
         List<InFlightMessage<R>> all = all();
         all.forEach(this::remove);

@@ -13,7 +13,6 @@ final class KeyBacklog<R> {
     final Id id;
     /** The member to which the messages in {@link #sent} went. */
     String target;
-    /** The messages that were sent and are not settled. */
     final InFlightMessages<R> sent = new InFlightMessages<>();
     /** Whether the lane is now sending the messages that waited. */
     boolean flushing;
@@ -31,7 +30,6 @@ final class KeyBacklog<R> {
         return !waiting.isEmpty();
     }
 
-    /** Adds a message at the end of those that wait. */
     void park(InFlightMessage<R> call) {
         waiting.add(call);
     }
@@ -41,7 +39,6 @@ final class KeyBacklog<R> {
         return waiting.element();
     }
 
-    /** Removes the oldest message that waits. */
     void dropHead() {
         waiting.remove();
     }

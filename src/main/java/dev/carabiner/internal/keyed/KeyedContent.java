@@ -32,8 +32,8 @@ public interface KeyedContent {
     Buffer finish(BinaryWriter out);
 
     /**
-     * Returns this content for a receiver on the same member. What that changes does not reach the
-     * sender, and the other way round.
+     * Returns this content for a receiver on the same member. Neither the sender nor the receiver
+     * sees changes that the other makes afterwards.
      */
     KeyedContent handedOver();
 
@@ -60,7 +60,7 @@ public interface KeyedContent {
         return new Carried(codecs, new Carried.Form(number, codec), headers, in.rest());
     }
 
-    /** Content in the hands of this member. */
+    /** Content that was created on this member, and is not encoded yet. */
     record Given(
             MessageCodec<Object, Object> codec, @Nullable Object body, MultiMap headers) implements KeyedContent {
         @Override

@@ -12,7 +12,7 @@ package dev.carabiner.internal.keyed;
  * @param depth above 0 if a step of an entity has sent the message
  */
 public record KeyedEnvelope(String key, long version, boolean forwarded, boolean send, long timeoutMillis, int depth) {
-    /** Messages for entities are never forwarded, so there the flag marks the question for the openings. */
+    /** Whether this asks a host for its openings. Entities never forward, so the flag is free. */
     public boolean asksForOpenings() {
         return forwarded;
     }

@@ -209,7 +209,6 @@ public final class KeyedMember {
         }
     }
 
-    /** Sends messages from one context. */
     private final class Transport implements OrderedSender.Transport<KeyedContent> {
         private final Context context;
 
@@ -247,7 +246,7 @@ public final class KeyedMember {
         }
     }
 
-    /** Other members tell this failure by its text, so the wording must not change. */
+    /** Other members recognize this failure by its text, so the wording must not change. */
     public static String noConsumer(String address) {
         return "address: " + address + " has no consumer at the owner";
     }

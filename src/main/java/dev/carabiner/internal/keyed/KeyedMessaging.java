@@ -140,7 +140,7 @@ public final class KeyedMessaging {
                 .submit(traced, response));
     }
 
-    /** Sends a request. Runs on the context of the caller, and gets its root. */
+    /** Sends a request. Runs on the caller's context; {@code root} is its {@link Contexts#root}. */
     public interface Lane {
         void accept(Context root, KeyedRequest request, Completable<KeyedContent> response);
     }
@@ -208,7 +208,7 @@ public final class KeyedMessaging {
         return Contexts.root(vertx.getOrCreateContext());
     }
 
-    /** Fails the messages that wait for a host, now and later. */
+    /** Call this when the member has left. Messages that wait for a host fail from then on. */
     public void left() {
         member.left();
     }

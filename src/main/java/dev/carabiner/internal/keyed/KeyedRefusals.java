@@ -64,7 +64,6 @@ public final class KeyedRefusals {
         return refusal.code() == ErrorCode.TIMEOUT ? UNKNOWN : REFUSED;
     }
 
-    /** Returns the text that goes with {@link #codeOf}. */
     static String textOf(OperationFailure refusal) {
         return refusal.details().getLong("ringVersion") + ":" + refusal.getMessage();
     }

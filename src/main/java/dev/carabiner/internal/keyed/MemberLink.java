@@ -195,7 +195,7 @@ final class MemberLink implements BulkBus.Receiver {
             send(KeyedFrames.failure(tag, code, text));
         }
 
-        /** If there is no room for the response, there may be some for a notice. */
+        /** Sends a response. If the queue is too full, tries to send a short failure instead. */
         private void send(Buffer message) {
             boolean taken = handOver(message.length(), () -> {
                 if (bus.send(to, message).isPresent()) {

@@ -17,15 +17,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the keyed messages of one context. Messages of one key arrive in the order in which they
- * were sent, even if the key gets another owner in between.
+ * Sends the keyed messages of one context; this package calls it a <i>lane</i>. Messages of one key
+ * arrive in the order in which they were sent, even if the key gets another owner in between.
  *
  * <p>All messages of a key that are in flight at the same time go to the same member, because the
- * event bus keeps the order between two points. If the ring names another owner meanwhile, later
- * messages of that key wait here until the earlier ones are settled: answered, refused, or given
- * up. A message waits at most for its time-out; if that ends the wait, the message was certainly
- * not delivered. The lane gives up a message at once if its member has gone; then it is unknown
- * whether the message was delivered.
+ * transport keeps the order only between two members. If the ring names another owner meanwhile,
+ * later messages of that key wait here until the earlier ones are settled: answered, refused, or
+ * given up. A message waits at most for its time-out; if that ends the wait, the message was
+ * certainly not delivered. The lane gives up a message at once if its member has gone; then it is
+ * unknown whether the message was delivered.
  *
  * <p>While the ring does not change, no message has to wait, so one list holds all messages under
  * way. The lane sorts them by key, into one {@link KeyBacklog} a key, only when the ring changes
@@ -104,7 +104,6 @@ public final class OrderedSender<R> {
         return backlogs.containsKey(new KeyBacklog.Id(address, key));
     }
 
-    /** Returns the number of messages that are not settled. */
     int inFlight() {
         return inFlight;
     }

@@ -4,11 +4,11 @@
  * <p>May use {@code dev.carabiner}, {@code ring}, {@code base.binary}, {@code hotkeys},
  * {@code entities}, {@code ports}, {@code vertx} and Vert.x.
  *
- * <p>Entry class: {@link KeyedMessaging}. Every sending context has an {@link OrderedSender}, every
- * consumer a {@link KeyedSubscription}; each belongs to the context that uses it. Between members,
- * {@link MemberLink} carries the messages over the mesh. If the sender's own member is the owner,
- * they go from context to context. No message travels on the event bus: only its codecs are used
- * ({@link BusCodecs}).
+ * <p>Entry class: {@link KeyedMessaging}. Every sending context has a <i>lane</i>, an
+ * {@link OrderedSender}, and every consumer a {@link KeyedSubscription}; each belongs to the
+ * context that uses it. Between members, {@link MemberLink} carries the messages over the mesh. If
+ * the sender's own member is the owner, they go from context to context. No message travels on the
+ * event bus: only its codecs are used ({@link BusCodecs}).
  *
  * <p>Invariants:
  *

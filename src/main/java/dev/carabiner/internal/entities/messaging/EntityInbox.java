@@ -51,7 +51,6 @@ final class EntityInbox {
         Call read(KeyedDelivery delivery);
     }
 
-    /** A message that was read. */
     interface Call {
         /** Lets the entity handle the message. It may also respond through {@code answerable}. */
         Future<?> deliverTo(Entity entity, KeyedDelivery answerable);

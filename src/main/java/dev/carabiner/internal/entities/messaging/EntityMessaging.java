@@ -136,7 +136,8 @@ public final class EntityMessaging implements Entities {
                         // and other timers.
                         (delay, task) -> timers.after(Collections.max(List.of(delay, Timers.NEXT_ITERATION)), task),
                         new SystemTicker()));
-        // Freed in reverse, because the next host on this member begins with the first.
+        // Free the addresses in reverse order. The next host on this member takes the first one
+        // first, and must then find the others free.
         Deque<Runnable> frees = new ArrayDeque<>();
         BiConsumer<String, EntityInbox.Reader> listen = (at, reader) ->
                 frees.push(member.listen(at, new EntityInbox(member, at, context, host, reader)::offer));
@@ -146,14 +147,17 @@ public final class EntityMessaging implements Entities {
 
         frees.push(messaging.everySecond(host::reportIfBlocked));
         Runnable freeAddress = () -> frees.forEach(Runnable::run);
-        // A thread outside Vert.x may get another context at each call.
+        // Join on the host's context: a thread outside Vert.x may get another one at each call.
         Hosting begun = new Hosting(context, host, Contexts.call(context, () -> join.apply(host)), freeAddress);
         hosting = Optional.of(begun);
         Contexts.onUndeploy(context, begun);
         Future<Void> unused = ready();
     }
 
-    /** A step that waited for a host would keep the last one from closing, until its call timed out. */
+    /**
+     * If no participant is left, refuses the calls of steps to keys that this host lacks. Such a
+     * step would otherwise keep the last host from closing until its call timed out.
+     */
     private void refuseIfLastHost(Context context, Predicate<String> elsewhere) {
         if (hosting.filter(here -> here.partitions().participants().isEmpty()).isPresent()) {
             senderOf(context).refuseCallsOfSteps(elsewhere);
@@ -171,7 +175,8 @@ public final class EntityMessaging implements Entities {
         }
 
         /**
-         * Closes for a caller that may be a step of this host, which the close would wait for.
+         * Closes the host. The caller may be one of its steps, and the two would wait for each
+         * other. So this also responds after a timeout, if that step still runs or a step hangs.
          *
          * @param own that step, if the context of the caller tells it
          */

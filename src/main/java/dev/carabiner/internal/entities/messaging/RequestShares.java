@@ -19,7 +19,10 @@ final class RequestShares {
     private final Map<Party, Long> held = new HashMap<>();
     private long free = BYTE_LIMIT;
 
-    /** A narrower party has a smaller factor, and so leaves room within the wider one. */
+    /**
+     * A group of requests that may hold {@code factor} times the free room. A narrower group has a
+     * smaller factor, so it leaves room for others within the wider group.
+     */
     private record Party(String what, int factor, List<String> names) {}
 
     /**
