@@ -30,7 +30,6 @@ public final class ApiToken {
         return PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(bits);
     }
 
-    /** Returns whether the text has the form of a token. */
     static boolean hasForm(String text) {
         return FORM.matcher(text).matches();
     }

@@ -58,11 +58,11 @@ public final class NewToken {
      * @throws IOException if the file cannot be read or written
      */
     public void addTo(Path file) throws IOException {
-        // In place: a container that has mounted the file would not see a new one of that name.
+        // Edit in place: a container that has mounted the file would not see a replacement.
         try (FileChannel channel =
                 FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-            // Commands take turns until the channel closes. Windows would keep members from reading
-            // a locked range, so this one lies beyond the content.
+            // The file lock makes concurrent token commands take turns. It covers a byte beyond the
+            // content, because Windows would not let members read a locked range.
             FileLock unused = channel.lock(Long.MAX_VALUE - 1, 1, false);
             byte[] before = fitting(Channels.newInputStream(channel).readNBytes(TokenFile.MAX_BYTES + 1));
             byte[] after = fitting(TokenFileEdit.add(FileText.of(before), entry).bytes());

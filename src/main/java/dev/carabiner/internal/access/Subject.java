@@ -26,7 +26,7 @@ public final class Subject {
                 : asStored(subject.substring(0, LeaseRequest.MAX_SUBJECT_BYTES / 4));
     }
 
-    /** A cut may split a surrogate pair, whose half a register stores as a question mark. */
+    /** Turns half a surrogate pair, left by the cut, into "?", as a register would store it. */
     private static String asStored(String subject) {
         return new String(subject.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
     }

@@ -29,8 +29,8 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
  * {@code subject}, {@code hash}, {@code scopes} and optionally {@code expires}. A subject may have
  * several tokens, so that one can replace another.
  *
- * <p>Whatever remains when a person deletes the last token or scope means none. Otherwise the file
- * would be refused, and the revoked token would stay in force.
+ * <p>An empty or missing list of tokens, and an empty list of scopes, are valid. Otherwise members
+ * would refuse the file after its last token is deleted, and keep that token in force.
  */
 public final class TokenFile {
     /**

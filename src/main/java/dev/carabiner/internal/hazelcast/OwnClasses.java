@@ -93,8 +93,8 @@ final class OwnClasses {
     }
 
     /**
-     * Guesses if no class is known, as under the stock launcher on a plain thread: from the nearest caller
-     * that is no framework.
+     * If no class is known, takes the nearest caller outside the frameworks as the application's.
+     * None is known when the launcher of Vert.x is the main class and the caller is no verticle.
      */
     void guess() {
         if (known.isEmpty()) {

@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The shapes of values that contain no others. */
 final class PlainShapes {
-    /** The shape of {@code Void}. */
     static final Shape NOTHING = new Shape() {
         @Override
         public @Nullable Object write(@Nullable Object value, int depth) {
@@ -154,19 +153,19 @@ final class PlainShapes {
         return json instanceof String text && EntityArgs.isUnicode(text) ? text : null;
     }
 
-    /** {@code OffsetDateTime.toString} leaves out seconds that are zero. */
+    /** Also accepts a time without seconds, as {@code OffsetDateTime.toString} writes it. */
     private static Object instant(String text) {
         return TIME_WITHOUT_SECONDS.matcher(text).find()
                 ? OffsetDateTime.parse(text).toInstant()
                 : Instant.parse(text);
     }
 
-    /** Vert.x writes the alphabet for URLs, and Jackson the usual one. */
+    /** Accepts both alphabets: Vert.x writes base64url, and Jackson writes plain base64. */
     private static Object bytes(String text) {
         return Base64.getDecoder().decode(text.replace('-', '+').replace('_', '/'));
     }
 
-    /** The JDK also reads {@code 1-1-1-1-1}. */
+    /** Compares the text, because {@code UUID.fromString} also accepts {@code 1-1-1-1-1}. */
     private static @Nullable Object uuid(String text) {
         UUID read = UUID.fromString(text);
         return read.toString().equalsIgnoreCase(text) ? read : null;

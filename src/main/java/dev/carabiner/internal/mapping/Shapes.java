@@ -71,7 +71,7 @@ final class Shapes {
         if (known != null) {
             return known;
         }
-        // Known before its components are, because they may contain it.
+        // Register the shape before its components, because a record may contain its own type.
         List<RecordShape.Component> components = new ArrayList<>();
         RecordShape shape = new RecordShape(opened(canonicalConstructor(type), type), components);
         records.put(type, shape);

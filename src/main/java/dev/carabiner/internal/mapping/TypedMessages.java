@@ -38,7 +38,7 @@ public final class TypedMessages<M, R> {
                 messages, (JsonMapping<M>) MESSAGES.get(messages), (JsonMapping<R>) REPLIES.get(replies));
     }
 
-    /** Returns the same forms, which know only these messages, also where one contains another. */
+    /** Returns a copy that accepts only messages of this subtype, also where they are nested. */
     public TypedMessages<M, R> only(Class<? extends M> branch) {
         Predicate<Class<?>> known = leaf -> branch.isAssignableFrom(leaf) || !messageType.isAssignableFrom(leaf);
         return new TypedMessages<>(messageType, JsonMapping.of("message", messageType, known), replies);

@@ -41,7 +41,6 @@ final class Dials {
     private final Map<String, DialState> wanted = new HashMap<>();
     private Set<String> lastBlocked = Set.of();
 
-    /** Makes one connection. */
     @FunctionalInterface
     interface Dialler {
         /**

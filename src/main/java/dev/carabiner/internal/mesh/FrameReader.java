@@ -10,7 +10,6 @@ final class FrameReader {
     private Buffer rest = NOTHING;
     private int maxContent;
 
-    /** Receives the frames. */
     @FunctionalInterface
     interface Sink {
         /**

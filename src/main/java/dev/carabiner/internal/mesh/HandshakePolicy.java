@@ -66,7 +66,6 @@ final class HandshakePolicy {
         return own.cluster();
     }
 
-    /** Returns the hello for the next connection. */
     Hello nextHello() {
         return own.withNumber(++lastNumber);
     }

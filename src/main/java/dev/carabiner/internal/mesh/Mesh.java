@@ -119,8 +119,8 @@ public final class Mesh implements MeshAccess {
      * @return the mesh; fails if no port is free
      */
     public static Future<Mesh> open(Vertx vertx, MeshSettings settings, Ticker ticker) {
-        // Vert.x closes what belongs to its own close future before verticles stop, and they still
-        // need the mesh then.
+        // The mesh needs a context that Vert.x does not close. Vert.x closes the sockets of other
+        // contexts before it stops the verticles, which still need the mesh.
         Context context = Contexts.createApart(vertx);
         RefusalLog refusals = new RefusalLog(ticker);
         return CallerPromise.call(vertx, context, () -> {
@@ -482,7 +482,6 @@ public final class Mesh implements MeshAccess {
         all.forEach(connection -> connection.close("this member leaves"));
     }
 
-    /** Handles the events of one connection. */
     private final class ConnectionCallbacks implements MeshConnection.Callbacks {
         /** Whether messages were ever sent on the connection, so that some may be lost with it. */
         private boolean used;
@@ -496,7 +495,7 @@ public final class Mesh implements MeshAccess {
 
         @Override
         public void onFirstHello(MeshConnection connection, Hello hello) {
-            // Another cluster is refused for its name, so its certificates are not checked.
+            // Skip the certificate of another cluster's member: the policy refuses it anyway.
             Optional<String> refusal = connection.isOfCluster(handshakePolicy.cluster())
                     ? certificateRefusal(connection)
                     : Optional.empty();

@@ -38,7 +38,7 @@ final class MeshConnection implements Heartbeats.Monitored {
      */
     private static final int FLUSH_ROUNDS = 5;
 
-    /** For how long it yields. On a busy or starved loop, each round can take hundreds of milliseconds. */
+    /** The longest that a write yields. On a busy loop, one round can take hundreds of ms. */
     private static final long FLUSH_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
     /** The traffic that frames of each kind carry. */
@@ -86,7 +86,6 @@ final class MeshConnection implements Heartbeats.Monitored {
 
     /** Accepts or refuses connections, and receives their messages. */
     interface Callbacks {
-        /** The hello for one connection. */
         Hello hello();
 
         /** Receives the first hello of a peer, and must call {@link #acceptOrRefuse} at once or later. */
@@ -168,7 +167,6 @@ final class MeshConnection implements Heartbeats.Monitored {
         return helloIsCurrent ? peer : Optional.empty();
     }
 
-    /** Whether the hello of the peer names this cluster. */
     boolean isOfCluster(String cluster) {
         return peer.filter(hello -> hello.cluster().equals(cluster)).isPresent();
     }

@@ -32,7 +32,7 @@ final class Seeds {
     private static final long SEARCH_TIMEOUT_NANOS = Duration.ofSeconds(3).toNanos();
     /** How long a seed may lack a member before a warning. Members need that long to restart. */
     private static final long REPORT_DELAY_NANOS = Duration.ofSeconds(30).toNanos();
-    /** How often a guessed address is dialled while something listens there, before the search goes on. */
+    /** After this many dials, a guessed address that keeps failing stops delaying the search. */
     private static final int GUESS_DIAL_LIMIT = 4;
     /**
      * How long a guessed address is dialled while it is unclear who listens there. On a busy host,
@@ -83,7 +83,7 @@ final class Seeds {
         private int addresses;
 
         private boolean dialling;
-        /** Whether a dial has ended. The first unclear failures of a guess do not count. */
+        /** Whether a dial has ended. A failed guess gets a few more unless nothing listens. */
         private boolean dialled;
 
         private int dials;

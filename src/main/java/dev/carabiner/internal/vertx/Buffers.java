@@ -24,7 +24,7 @@ public final class Buffers {
                 : ByteBuffer.wrap(buffer.getBytes());
     }
 
-    /** Can grow, unlike the arrays that Netty wraps. */
+    /** Wraps an array and can grow, unlike {@code Unpooled.wrappedBuffer}. */
     private static final class Wrapped extends UnpooledHeapByteBuf {
         Wrapped(byte[] bytes) {
             super(UnpooledByteBufAllocator.DEFAULT, bytes, Integer.MAX_VALUE);

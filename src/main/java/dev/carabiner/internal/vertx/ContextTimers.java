@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class ContextTimers implements Timers {
     private static final Duration TICK_INTERVAL = Duration.ofMillis(100);
 
-    /** Differs between the members of one host, which should not all wake at once. */
+    /** Ticks count from here. It differs by process, so that a host's members wake apart. */
     private static final long FIRST_TICK_NANOS = System.nanoTime();
 
     private static final long SLOT_NANOS = 1_000_000;
@@ -58,7 +58,7 @@ public final class ContextTimers implements Timers {
         return System.nanoTime() - FIRST_TICK_NANOS;
     }
 
-    /** The timers of Vert.x do the same, and also enter each into one map that all threads share. */
+    /** Schedules on the event loop: Vert.x would put each timer in a map that threads share. */
     private Timer at(long nowNanos, Duration delay, Runnable task) {
         long nanos = Math.min(TimeUnit.NANOSECONDS.convert(delay), Long.MAX_VALUE / 2);
         EventLoop loop = context.nettyEventLoop();
@@ -83,7 +83,8 @@ public final class ContextTimers implements Timers {
     }
 
     /**
-     * Shortens a delay so that it ends at a tick. One that is shorter than a tick stays.
+     * Shortens a delay so that it ends on a 100 ms tick, where routine tasks share one wake-up.
+     * Returns a delay of less than 100 ms unchanged.
      *
      * @param nowNanos the time since any tick
      */
@@ -130,7 +131,7 @@ public final class ContextTimers implements Timers {
     /** The tasks of one millisecond, in the order in which they were set. */
     private final class Slot implements Runnable {
         private final Long number;
-        /** Closes the ring of the tasks, and is none of them. */
+        /** The sentinel of the circular list of tasks. */
         private final Shared head = new Shared(this, () -> {});
 
         private @Nullable ScheduledFuture<?> scheduled;
@@ -168,7 +169,7 @@ public final class ContextTimers implements Timers {
         }
     }
 
-    /** A task in a slot. It forms a ring by itself once it has run, or is cancelled. */
+    /** A task in the list of a slot. It links to itself once it has run or is cancelled. */
     private static final class Shared implements Timer {
         private final Slot slot;
         private final Runnable task;

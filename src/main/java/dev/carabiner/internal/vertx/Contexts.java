@@ -173,7 +173,7 @@ public final class Contexts {
         return of(context).contextData();
     }
 
-    /** Returns what stands for the event loop of this context. */
+    /** Returns the event loop of this context, for use as a key. */
     public static Object eventLoop(Context context) {
         return of(context).nettyEventLoop();
     }
@@ -212,7 +212,7 @@ public final class Contexts {
         return of(context).closeFuture().add(hook);
     }
 
-    /** Takes back {@link #onClose} and its like. */
+    /** Removes a hook that {@link #onClose}, {@link #tryOnClose} or {@link #onUndeploy} added. */
     public static void forget(Context context, Closeable hook) {
         boolean unused = of(context).closeFuture().remove(hook);
     }
@@ -227,7 +227,7 @@ public final class Contexts {
         return ((VertxInternal) vertx).closeFuture().add(hook);
     }
 
-    /** Takes back {@link #onClose(Vertx, Closeable)} and its like. */
+    /** Removes a hook that was added to close with Vert.x. */
     public static void forget(Vertx vertx, Closeable hook) {
         boolean unused = ((VertxInternal) vertx).closeFuture().remove(hook);
     }

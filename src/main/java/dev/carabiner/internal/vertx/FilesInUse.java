@@ -28,7 +28,7 @@ public record FilesInUse(Vertx vertx) {
         digests().put(TOKENS, digest);
     }
 
-    /** Only members may see it. */
+    /** Returns the digest of the token file. Members compare it; never show it to a client. */
     public Optional<String> tokenDigest() {
         return Optional.ofNullable(digests().get(TOKENS));
     }

@@ -45,7 +45,10 @@ public final class LibraryVersions {
         });
     }
 
-    /** Looks for what Vert.x needs, for a shaded jar may have no version numbers of Netty, or those of another copy. */
+    /**
+     * Probes for the class and the field of Netty that Vert.x needs. Version numbers would not do:
+     * a shaded jar may have none, or those of another copy of Netty.
+     */
     private static Optional<String> nettyTooOld() {
         try {
             Class<?> unusedClass = IoHandler.class;

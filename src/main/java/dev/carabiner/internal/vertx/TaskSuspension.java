@@ -43,7 +43,7 @@ public final class TaskSuspension {
         }
     }
 
-    /** By name, because the method's return type differs between versions of Vert.x 5.1. */
+    /** Uses reflection, because the return type differs between versions of Vert.x 5.1. */
     private static void resume(WorkerExecutor.Execution execution) {
         try {
             WorkerExecutor.Execution.class.getMethod("resume").invoke(execution);

@@ -39,7 +39,10 @@ public final class Verticles {
         return deployment != null && isStopping(deployment);
     }
 
-    /** Vert.x shows that state only by refusing children. It locks the deployment as this does. */
+    /**
+     * Vert.x has no getter for this, but a stopping deployment refuses a new child. So this method
+     * adds a child and removes it, under the lock that Vert.x uses too.
+     */
     private static boolean isStopping(DeploymentContext deployment) {
         synchronized (deployment) {
             return !(deployment.addChild(deployment) && deployment.removeChild(deployment));
@@ -74,7 +77,7 @@ public final class Verticles {
         if (deployment == null || !vertx.deploymentIDs().contains(id)) {
             return Future.succeededFuture();
         }
-        boolean stopping = isStopping(deployment); // First: its children are stopping by then.
+        boolean stopping = isStopping(deployment); // Read first: if so, its children stop too.
         List<DeploymentContext> stoppingChildren = manager(vertx).deployments().stream()
                 .filter(other -> other.isChild() && isStopping(other))
                 .toList();
@@ -82,7 +85,7 @@ public final class Verticles {
         if (!stopping) {
             return vertx.undeploy(id);
         }
-        if (stoppingChildren.isEmpty()) { // Asked again sooner, it would not wait for its children.
+        if (stoppingChildren.isEmpty()) { // Not sooner: Vert.x would not wait for the children.
             return vertx.undeploy(id).otherwiseEmpty();
         }
         if (broken) {

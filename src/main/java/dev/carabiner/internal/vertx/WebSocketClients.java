@@ -35,7 +35,7 @@ public final class WebSocketClients {
         return vertx instanceof VertxInternal real ? assemble(real, options) : vertx.createWebSocketClient(options);
     }
 
-    /** Takes the steps of {@link Vertx#createWebSocketClient}, but for the transport. */
+    /** Does what {@link Vertx#createWebSocketClient} does, but wraps the transport. */
     private static WebSocketClient assemble(VertxInternal vertx, WebSocketClientOptions options) {
         HttpClientOptions http = new HttpClientOptions(options)
                 .setVerifyHost(options.isVerifyHost())
@@ -61,7 +61,7 @@ public final class WebSocketClients {
                 HttpConnectParams params,
                 ClientMetrics<?, ?, ?> metrics) {
             return usual.connect(context, server, authority, params, metrics).map(connection -> {
-                // The handshake fails in both cases.
+                // Both events also fail the handshake, which tells the caller.
                 connection.evictionHandler(closed -> {}).exceptionHandler(broken -> {});
                 return connection;
             });

@@ -22,7 +22,6 @@ final class LogText {
         return CREDENTIAL.matcher(text).replaceAll("[credential]");
     }
 
-    /** Whether a character must be escaped in a log. */
     static boolean isUnsafe(char character) {
         return switch (Character.getType(character)) {
             case Character.CONTROL,
@@ -49,7 +48,6 @@ final class LogText {
         }
     }
 
-    /** Returns the word for a level. */
     static String word(Level level) {
         int value = level.intValue();
         if (value >= Level.SEVERE.intValue()) {
@@ -61,7 +59,6 @@ final class LogText {
         return value >= Level.INFO.intValue() ? "INFO" : "DEBUG";
     }
 
-    /** Returns the stack trace, as the JDK prints it. */
     static String trace(Throwable thrown) {
         StringWriter trace = new StringWriter();
         thrown.printStackTrace(new PrintWriter(trace, true));

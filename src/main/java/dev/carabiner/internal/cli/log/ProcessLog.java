@@ -146,7 +146,7 @@ public final class ProcessLog {
         return Optional.ofNullable(LEVELS.get(word));
     }
 
-    /** Libraries log warnings and errors at most, and follow only a level above that. */
+    /** Sets the level of our loggers. Libraries get it too, but never a level below WARNING. */
     private static void setLevel(Level level) {
         Ours.LOGGER.setLevel(level);
         Logger.getLogger("").setLevel(level.intValue() > Level.WARNING.intValue() ? level : Level.WARNING);

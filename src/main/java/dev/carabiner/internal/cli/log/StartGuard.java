@@ -46,7 +46,7 @@ final class StartGuard implements Filter {
         return fatal.isEmpty() && (inner == null || inner.isLoggable(entry));
     }
 
-    /** Libraries warn of classes that they can do without. */
+    /** Only a JVM error is fatal in a warning, since libraries warn of missing optional classes. */
     private static boolean isFatal(Throwable cause, Level level) {
         int least = cause instanceof VirtualMachineError ? Level.WARNING.intValue() : Level.SEVERE.intValue();
         return cause instanceof Error && level.intValue() >= least;

@@ -17,9 +17,9 @@ import java.util.stream.Stream;
  */
 public final class ExactCommand {
     /**
-     * Restores each word that contains a backslash, and calls the others by their numbers: a copy
-     * of all words for each word would take minutes for the files of a large directory. The full
-     * stop protects newlines at the end of a word.
+     * The shell script. It decodes each word that contains a backslash. It refers to the other
+     * words by position, because copying all words for each word would take minutes for the files
+     * of a large directory. The appended full stop keeps the shell from dropping final newlines.
      */
     private static final String RESTORE = """
             carabiner_n=0 carabiner_words=

@@ -62,7 +62,8 @@ public final class GuardedCommand {
         this.tree = new ProcessTree(process.toHandle());
         this.signals = new SignalRelay(
                 process.toHandle(), tree, guard, () -> leases.stream().allMatch(Lease::isHeld));
-        // A future that is first asked for after the loss completes a moment later, too late for the grace.
+        // Request each future now. One that is first requested after the loss completes a moment
+        // later, and isRunningOut would then cut the grace short.
         leases.forEach(lease -> {
             var unused = lease.lost();
         });
@@ -124,8 +125,9 @@ public final class GuardedCommand {
     }
 
     /**
-     * Waits for the command to end, and returns the exit status. If a signal that was passed on has
-     * ended it, such as a shell, its descendants end too. They would go on without the lock.
+     * Waits for the command to end, and returns the exit status. If the command died of a relayed
+     * signal, this also ends its descendants. The children of a shell would otherwise run without
+     * the lock.
      */
     public int await(Duration atMost) throws InterruptedException {
         int status = awaitEnd(atMost);

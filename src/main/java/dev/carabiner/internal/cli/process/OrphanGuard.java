@@ -19,8 +19,8 @@ import java.util.stream.Collectors;
  */
 final class OrphanGuard implements AutoCloseable {
     /**
-     * Reads commands of this process until they end. Keys at the terminal and requests to end are
-     * for the command, not for its guard.
+     * The guard's script. It runs each line that this process sends, until its input ends. It
+     * ignores signals such as INT and TERM, because those are meant for the command.
      */
     private static final String SCRIPT = """
             # Ends the command under lease $1 and its descendants if carabiner dies before them.
@@ -70,7 +70,7 @@ final class OrphanGuard implements AutoCloseable {
         }
     }
 
-    /** Returns the shell, which does its duty when its standard input ends. */
+    /** Returns the guard's shell, which ends the command when its standard input closes. */
     static ProcessBuilder shell(String lease, Duration grace) {
         String tenths = Long.toString(grace.toMillis() / TENTH_MILLIS);
         return new ProcessBuilder("sh", "-c", SCRIPT, "carabiner-guard", lease, tenths)

@@ -20,7 +20,6 @@ final class ProcessTree {
         Set.copyOf(seen).forEach(one -> one.descendants().forEach(seen::add));
     }
 
-    /** Returns the processes that still run. */
     Set<ProcessHandle> running() {
         scan();
         return seen.stream().filter(ProcessTree::isRunning).collect(Collectors.toUnmodifiableSet());

@@ -18,8 +18,8 @@ final class SignalMask {
 
     /** Returns the words of a command that unblocks QUIT, and then becomes the given one. */
     static List<String> cleared(List<String> words) throws InterruptedException {
-        // env would take a word with an equals sign for a variable. A program that is not there
-        // gets the error message of this process.
+        // Skip env if the program's name has an equals sign, which env would take for a variable.
+        // Skip it for a missing program too, so that this process reports the error.
         boolean fits = !words.get(0).contains("=") && isProgram(words.get(0));
         return fits && !Signals.isIgnored("INT") && canClear()
                 ? Stream.of(CLEARING, List.of("--"), words)

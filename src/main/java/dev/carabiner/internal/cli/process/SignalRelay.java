@@ -75,9 +75,9 @@ final class SignalRelay {
     }
 
     /**
-     * Suspends the processes of the command, and with them this one, which does not renew the lock
-     * meanwhile. A terminal has asked the command itself to stop. If the command does not want to,
-     * this process goes on too.
+     * Suspends the command's processes, and then this process, which stops renewing the lock. If
+     * the signal came from a terminal, the command has received it too, and may ignore it. This
+     * process suspends itself only if the command has stopped within a second.
      */
     private void suspend(String name) {
         boolean unused = Signals.isFromTerminal(name) || send("STOP", tree.running());

@@ -40,8 +40,8 @@ public final class Signals {
     private static final Set<String> FROM_TERMINAL = Set.of("INT", "TSTP", "WINCH");
 
     /**
-     * The JVM has a handler for this one in any case, and uses it only for its flight recorder.
-     * From outside, the signal would crash the JVM.
+     * The JVM always installs a handler for this signal, but needs it only for the flight recorder.
+     * If another process sent the signal, that handler would crash the JVM.
      */
     private static final String OF_THE_RECORDER = "USR2";
 
