@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -28,6 +29,7 @@ import java.util.stream.Stream;
  */
 public final class OrderCheck implements LockCheck {
     private static final long RECLAIM_PERIOD_NANOS = 290_000_000L;
+    private static final BinaryOperator<Ticket> OLDER = BinaryOperator.minBy(Comparator.<Ticket>naturalOrder());
 
     @Override
     public Optional<String> violation(LockHistory history) {
@@ -101,7 +103,7 @@ public final class OrderCheck implements LockCheck {
                         && asked != null
                         && asked.command instanceof LockCommand.Acquire acquire) {
                     LeaseKey key = acquire.request().key();
-                    oldest.merge(key, queued.ticket(), (one, two) -> one.compareTo(two) <= 0 ? one : two);
+                    oldest.merge(key, queued.ticket(), OLDER);
                     byKey.computeIfAbsent(key, one -> new ArrayList<>())
                             .add(new Entry(
                                     said.owner(),
@@ -117,6 +119,8 @@ public final class OrderCheck implements LockCheck {
             }
             // An owner may hand a wait over while it still holds back the reply with the ticket.
             history.handedTickets().forEach(oldest::putIfAbsent);
+            // If the grant comes first, that reply is never sent, and only the push has the ticket.
+            history.pushes().grants().forEach(grant -> oldest.merge(grant.key(), grant.ticket(), OLDER));
             List<Asked> reclaims = new ArrayList<>();
             for (Asked asked : history.asked().values()) {
                 if (asked.command instanceof LockCommand.Reclaim reclaim) {

@@ -24,6 +24,13 @@ final class SentPushes {
         return byKey.getOrDefault(key, List.of()).stream();
     }
 
+    Stream<Push.GrantedFromQueue> grants() {
+        return byKey.values().stream()
+                .flatMap(List::stream)
+                .flatMap(
+                        sent -> sent.push() instanceof Push.GrantedFromQueue grant ? Stream.of(grant) : Stream.empty());
+    }
+
     /** Whether an owner sent word within this span, both ends included, that this wait has ended. */
     boolean hasEndOfWait(LeaseKey key, long fromNanos, long untilNanos) {
         return of(key).anyMatch(sent ->

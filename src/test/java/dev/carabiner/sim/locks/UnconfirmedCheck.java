@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /**
  * A grant that no client takes up delays the requests behind it for three seconds at most, as long
- * as its owner and the register work.
+ * as its owner and the register work. Parked registers commit nothing, so that time does not count.
  */
 public final class UnconfirmedCheck implements LockCheck {
     private static final long CONFIRMATION_NANOS = 1_500_000_000;
@@ -29,7 +29,7 @@ public final class UnconfirmedCheck implements LockCheck {
                             && grant.epoch() == stand.epoch()
                             && grant.life() == stand.life()
                             && history.answers().of(lease).isEmpty()
-                            && stand.atNanos() - grant.atNanos() > bound) {
+                            && history.servedNanos(grant.atNanos(), stand.atNanos()) > bound) {
                         return Optional.of(lease.key() + " token " + lease.token() + " was not taken up from " + grant
                                 + " to " + stand);
                     }

@@ -79,6 +79,29 @@ class WaitChecksTest {
         assertThat(new OrderCheck().violation(history)).get().asString().contains("past");
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, false", "3, true"})
+    void grant_whoseTicketOnlyItsPushTells_passesOnlyOlderWaits(long sequence, boolean found) {
+        queue(PASSED, Optional.empty(), MIDDLE);
+        script.commit(PASSING);
+        script.push(new Push.GrantedFromQueue(INVOCATION, PASSING.key(), PASSING.token(), new Ticket(1, sequence)));
+
+        assertThat(new OrderCheck().violation(history).isPresent()).isEqualTo(found);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, true", "2, false"})
+    void unconfirmedGrant_isExcusedOnlyWhileTheRegistersAreParked(long parkedSeconds, boolean found) {
+        script.commit(PASSING);
+        history.led(true);
+        script.pass(Duration.ofSeconds(parkedSeconds));
+        history.led(false);
+        script.pass(Duration.ofSeconds(6 - parkedSeconds));
+        script.commit();
+
+        assertThat(new UnconfirmedCheck().violation(history).isPresent()).isEqualTo(found);
+    }
+
     @Test
     void passedWait_isNotExcusedByALaterLossOfTheRegisters() {
         queue(PASSED, Optional.empty(), MIDDLE);
