@@ -90,6 +90,14 @@ final class CoordinatorMutants {
                     failing("LockCoordinatorTest#wait_endsInTheReclaimPeriod_getsAFreeLockBeforeALaterTry"),
                     edit("Acquires", "HOLD_BACK_LIMIT_MILLIS = 2_500", "HOLD_BACK_LIMIT_MILLIS = -1")),
             Mutant.of(
+                    "a wait with a ticket is answered before grants resume",
+                    "A short wait whose grant has lapsed gets a lock that a try would get.",
+                    failing("OwnershipTest#reclaimPeriod_aWaitWithTheTicketOfALapsedGrant_isNotToldThatTheLockIsHeld"),
+                    edit(
+                            "Acquires",
+                            "&& !wouldDisplaceATry(command)",
+                            "&& command.ticket().isEmpty() && !wouldDisplaceATry(command)")),
+            Mutant.of(
                     "the request of a caller that has gone stays",
                     "A request that its caller has abandoned is cancelled for it.",
                     edit(COORDINATOR, "giveUp(entry, gone);", "end(entry, gone);")),

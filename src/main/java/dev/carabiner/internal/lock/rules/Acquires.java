@@ -238,14 +238,14 @@ final class Acquires {
     }
 
     /**
-     * Holds the first reply to a wait back if grants are about to resume. Its coordinator would take
+     * Holds the reply to a wait back if grants are about to resume. Its coordinator would take
      * {@code Queued} to mean that the lock is held, and withdraw a short wait, although a try would
-     * get the lock. The wait is in the queue meanwhile.
+     * get the lock. That goes for a wait with a ticket too, which a lapsed grant may have brought.
+     * The wait is in the queue meanwhile.
      */
     private Optional<LockReply> unlessHeldBack(LockCommand.Acquire command, LockReply reply) {
         boolean heldBack = soft.areGrantsPaused()
                 && reply instanceof LockReply.Queued
-                && command.ticket().isEmpty()
                 && soft.graceMillis(batch.now.nanos()) <= HOLD_BACK_LIMIT_MILLIS
                 && !wouldDisplaceATry(command)
                 && holdBack(command).isEmpty();

@@ -206,7 +206,7 @@ final class OwnershipTest {
     void reclaimPeriod_anOlderAcquireOfAnotherMode_endsTheNewcomers() {
         ShardBench next = bench.crashTo("m2", "silent");
         next.step(waitFor(Commands.permits("new", 1, 3), "e", 1));
-        next.say(Commands.waitAgain(exclusive("old"), new Ticket(EPOCH, 1)));
+        next.step(Commands.waitAgain(exclusive("old"), new Ticket(EPOCH, 1)));
         next.run(RECLAIM_PERIOD);
         assertThat(next.holders()).containsExactly("old");
     }
@@ -310,6 +310,17 @@ final class OwnershipTest {
         assertThat(end.replies())
                 .extracting(LockStep.AddressedReply::reply)
                 .containsExactly(new LockReply.Queued(new Ticket(EPOCH + 1, 2)));
+    }
+
+    @Test
+    void reclaimPeriod_aWaitWithTheTicketOfALapsedGrant_isNotToldThatTheLockIsHeld() {
+        ShardBench next = bench.crashTo("m2", "silent");
+        Ticket lapsed = new Ticket(EPOCH, 1);
+
+        assertThat(next.step(Commands.waitAgain(exclusive("a"), lapsed)).replies())
+                .isEmpty();
+        assertThat(next.after(RECLAIM_PERIOD).step().pushes())
+                .containsExactly(ShardBench.grantedFromQueue("a", 1, lapsed));
     }
 
     @Test
