@@ -696,6 +696,10 @@ public final class Consensus {
         @Override
         public void onFailed(Throwable cause) {
             if (!storage.survives(cause)) {
+                if (generation.members().anyMatch(id -> !id.equals(self))) {
+                    // The other voters keep the registers, even if no connection to them is open just now.
+                    joining.onGroupHeardOf();
+                }
                 transitions.leaveGroup("it could not apply an entry: " + cause);
             }
         }

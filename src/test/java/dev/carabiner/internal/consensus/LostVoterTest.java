@@ -52,6 +52,21 @@ class LostVoterTest {
     }
 
     @Test
+    void voterOfAPair_thatGivesUpItsSeatAndBrieflyLosesItsConnection_formsNoEmptyGroup() {
+        ConsensusTestCluster cluster = new ConsensusTestCluster(new VoterPlan(3, false), LogLimits.DEFAULT, "a", "b");
+        cluster.write("a", number(5));
+
+        cluster.failApply(followers(cluster).get(0));
+        cluster.cut = (from, to) -> true;
+        cluster.pass(Duration.ofMillis(500));
+        cluster.cut = (from, to) -> false;
+        cluster.pass(LONG);
+
+        assertThat(cluster.read("a")).contains(number(6));
+        assertThat(cluster.read("b")).contains(number(6));
+    }
+
+    @Test
     void follower_thatLags90000Entries_servesWithinTwoSecondsOfTheLeadersDeath() {
         ConsensusTestCluster cluster = new ConsensusTestCluster("a", "b", "c");
         String behind = followers(cluster).get(0);

@@ -24,6 +24,11 @@ final class ProofMutants {
                             "rival.probe(from, announcement.generation(), nowNanos);",
                             "yieldTo(announcement.generation(), nowNanos);")),
             Mutant.of(
+                    "a voter that has given up its seat forms a group at once",
+                    "It waits for the other voters, which keep the registers.",
+                    failing(LOST + "voterOfAPair_thatGivesUpItsSeatAndBrieflyLosesItsConnection_formsNoEmptyGroup"),
+                    edit("Consensus", "generation.members().anyMatch(id -> !id.equals(self))", "false")),
+            Mutant.of(
                     "a voter that has given up its seat still counts",
                     "The others go on without it, or call for an operator.",
                     edit(OTHERS, "left.put(id, declared);", "")),
