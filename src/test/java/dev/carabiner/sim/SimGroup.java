@@ -97,7 +97,7 @@ public final class SimGroup {
         private final SimContext context;
         private final SimHost node;
 
-        Seat(String id, SimContext context, Optional<SimJournal> journal) {
+        Seat(String id, SimContext context, Optional<SimJournal> journal, int format) {
             this.id = id;
             this.context = context;
             this.journal = journal;
@@ -107,7 +107,7 @@ public final class SimGroup {
             if (zone != null) {
                 settings = settings.with("zone", zone);
             }
-            this.node = new SimHost(addresses, context, host(id), settings, journal.map(SimJournal::directory));
+            this.node = new SimHost(addresses, context, host(id), settings, journal.map(SimJournal::directory), format);
             this.voter = node.voter();
         }
 
@@ -266,12 +266,12 @@ public final class SimGroup {
     }
 
     /** Adds a member. The first ones form the group. */
-    void join(String id, SimContext context, Optional<SimJournal> journal) {
+    void join(String id, SimContext context, Optional<SimJournal> journal, int format) {
         if (movesTheLead && scheduler.chance(0.3)) {
             priority(host(id), scheduler.random().nextInt(2));
             members.keySet().forEach(other -> network.roundTrip(host(id), host(other), Distances.FAR.multipliedBy(2)));
         }
-        Seat seat = new Seat(id, context, journal);
+        Seat seat = new Seat(id, context, journal, format);
         context.enter(seat::start);
         members.put(id, seat);
         byVoter.put(seat.voter, seat);

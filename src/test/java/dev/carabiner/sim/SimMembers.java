@@ -186,7 +186,8 @@ public final class SimMembers {
     SimMember start(String name, MembershipSettings settings, SimContext context, Optional<SimJournal> journal) {
         String id = context.name();
         LiveMembers seen = engine.join(id, context);
-        group.ifPresent(here -> here.join(id, context, journal));
+        int format = journal.isEmpty() && scheduler.elapsed().compareTo(upgrade) < 0 ? Format.OLDEST : Format.NEWEST;
+        group.ifPresent(here -> here.join(id, context, journal, format));
         LiveMembers live = group.map(here -> here.liveMembers(id, engine, () -> registerBytes.getAsLong()))
                 .orElseGet(() -> ledByTheFirst(id, seen));
         Member self = new Member(
@@ -199,7 +200,7 @@ public final class SimMembers {
                 Optional.empty(),
                 context.wallMillis() / 1000,
                 0,
-                journal.isEmpty() && scheduler.elapsed().compareTo(upgrade) < 0 ? Format.OLDEST : Format.NEWEST,
+                format,
                 "simulated",
                 true);
         Membership membership = new Membership(

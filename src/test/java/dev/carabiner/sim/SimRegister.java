@@ -292,7 +292,7 @@ public final class SimRegister {
         public Future<Boolean> compareAndSetAsLeader(@Nullable Buffer expected, Buffer next) {
             leaderWrites++;
             note(expected, next);
-            return register.compareAndSetAsLeader(expected, next);
+            return node.compareAndSetAsLeader(key, expected, next);
         }
 
         private void note(@Nullable Buffer expected, Buffer next) {

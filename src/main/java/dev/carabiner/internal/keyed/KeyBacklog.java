@@ -13,6 +13,7 @@ final class KeyBacklog<R> {
     final Id id;
     /** The member to which the messages in {@link #sent} went. */
     String target;
+
     final InFlightMessages<R> sent = new InFlightMessages<>();
     /** Whether the lane is now sending the messages that waited. */
     boolean flushing;

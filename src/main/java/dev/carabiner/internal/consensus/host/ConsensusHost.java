@@ -9,6 +9,7 @@ import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.consensus.voters.Location;
 import dev.carabiner.internal.mesh.HazelcastMember;
+import dev.carabiner.internal.mesh.Hello;
 import dev.carabiner.internal.mesh.MeshAccess;
 import dev.carabiner.internal.ports.Distances;
 import dev.carabiner.internal.ports.LiveMembers;
@@ -254,8 +255,14 @@ final class ConsensusHost {
                 && now.leader()
                         .flatMap(ids::incarnationOf)
                         .flatMap(incarnation -> mesh.helloOf(incarnation.id()))
-                        .filter(hello -> Boolean.parseBoolean(hello.notices().get(IDLE)))
+                        .filter(this::maintainsNoRing)
                         .isPresent();
+    }
+
+    /** A member that was away while the others switched to a newer format still votes, but cannot write the ring. */
+    private boolean maintainsNoRing(Hello hello) {
+        return Boolean.parseBoolean(hello.notices().get(IDLE))
+                || hello.formats().newest() < written.get();
     }
 
     private RaftStatus report() {
@@ -286,6 +293,13 @@ final class ConsensusHost {
 
     Register register(String name) {
         return registers.computeIfAbsent(name, consensus()::register);
+    }
+
+    /** A member that acts for the leader cannot append to the log, so it sends an ordinary write. */
+    Future<Boolean> compareAndSetAsLeader(String name, @Nullable Buffer expected, Buffer next) {
+        return view.actsForLeader()
+                ? register(name).compareAndSet(expected, next)
+                : register(name).compareAndSetAsLeader(expected, next);
     }
 
     /** Retries if a member that has just started learns of a format with higher limits. */

@@ -116,9 +116,7 @@ public final class MemberRegisters implements LiveMembers, CounterTable {
 
             @Override
             public Future<Boolean> compareAndSetAsLeader(@Nullable Buffer expected, Buffer next) {
-                return host.view().actsForLeader()
-                        ? compareAndSet(expected, next)
-                        : call(() -> host.register(name).compareAndSetAsLeader(expected, next));
+                return call(() -> host.compareAndSetAsLeader(name, expected, next));
             }
 
             @Override

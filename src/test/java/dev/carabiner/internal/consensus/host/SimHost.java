@@ -1,6 +1,7 @@
 package dev.carabiner.internal.consensus.host;
 
 import dev.carabiner.config.CarabinerOptions;
+import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.consensus.Consensus;
 import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
 import dev.carabiner.internal.consensus.voters.VoterPlan;
@@ -82,10 +83,28 @@ public final class SimHost {
             String name,
             Settings settings,
             Optional<SimDataDirectory> directory) {
+        this(addresses, context, name, settings, directory, Format.NEWEST);
+    }
+
+    /** @param format the newest that this process knows */
+    public SimHost(
+            SimAddresses addresses,
+            SimContext context,
+            String name,
+            Settings settings,
+            Optional<SimDataDirectory> directory,
+            int format) {
         CarabinerOptions options = settings.options();
         Map<String, String> shared =
                 Map.of("locks.shards", Integer.toString(options.locks().shards()));
-        Hello hello = Hello.of(options.cluster().name(), name, context.name(), shared);
+        Hello hello = new Hello(
+                new Hello.Formats(Format.OLDEST, format),
+                options.cluster().name(),
+                name,
+                context.name(),
+                0,
+                shared,
+                Map.of());
         this.context = context;
         this.member = new LocalMember(
                 context.name(), name, directory, options.cluster().isLoopback(), options);
@@ -166,6 +185,10 @@ public final class SimHost {
     /** Returns a register for writing. Use {@link #read} for reading, so that the host sees the ring. */
     public Register register(String name) {
         return host().register(name);
+    }
+
+    public Future<Boolean> compareAndSetAsLeader(String name, @Nullable Buffer expected, Buffer next) {
+        return host().compareAndSetAsLeader(name, expected, next);
     }
 
     public Future<@Nullable Buffer> read(String name) {
