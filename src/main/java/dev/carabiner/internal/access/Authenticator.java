@@ -66,7 +66,7 @@ public sealed interface Authenticator permits OpenAuthenticator, TokenAuthentica
     }
 
     /** The failure for a credential that is not accepted. */
-    static OperationFailure refused(String what, String expected) {
+    public static OperationFailure refused(String what, String expected) {
         return new OperationFailure(ErrorCode.UNAUTHENTICATED, "credential: " + what + " (expected: " + expected + ")");
     }
 }

@@ -26,8 +26,8 @@ import picocli.CommandLine.Option;
             "Demonstrates Carabiner on three members in this process.",
             "",
             "First a ring: four servers, five keys, three replicas each, and one server lost. Then a lock:"
-                    + " five workers behind different gateways count to five, with and without the lock. Keeps"
-                    + " running until interrupted. The last line on standard output is \"locked 5, unlocked N\".",
+                    + " five workers behind different gateways count to five, with and without the lock. Last an"
+                    + " entity: an account keeps its balance while it moves to another member. Keeps running until interrupted. The last line on standard output is \"locked 5, unlocked N\".",
             ""
         },
         exitCodeListHeading = "%nExit status:%n",

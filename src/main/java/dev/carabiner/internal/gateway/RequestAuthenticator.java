@@ -1,6 +1,5 @@
 package dev.carabiner.internal.gateway;
 
-import dev.carabiner.ErrorCode;
 import dev.carabiner.Identity;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.access.Authenticator;
@@ -144,7 +143,7 @@ public final class RequestAuthenticator {
                     .apply(context)
                     .map(identity -> Caller.of(identity, from))
                     .filter(caller -> !caller.isExpiredAt(Instant.now()))
-                    .orElseThrow(() -> refused("none", "a user that the application knows")));
+                    .orElseThrow(() -> Authenticator.refused("none", "a user that the application knows")));
         }
         if (authenticator.isOpen()) {
             return Optional.of(Caller.anybody(from));
@@ -159,7 +158,7 @@ public final class RequestAuthenticator {
         }
         Matcher bearer = BEARER.matcher(headers.get(0));
         if (headers.size() > 1 || !bearer.matches()) {
-            throw refused("a malformed Authorization header", "a single header with Bearer TOKEN");
+            throw Authenticator.refused("a malformed Authorization header", "a single header with Bearer TOKEN");
         }
         return Optional.of(bearer.group(1));
     }
@@ -200,9 +199,5 @@ public final class RequestAuthenticator {
      */
     public boolean isChanged(Caller caller) {
         return !ignoresCredentials() && authenticator.isChanged(caller, Instant.now());
-    }
-
-    public static OperationFailure refused(String what, String expected) {
-        return new OperationFailure(ErrorCode.UNAUTHENTICATED, "credential: " + what + " (expected: " + expected + ")");
     }
 }

@@ -1,6 +1,7 @@
 package dev.carabiner.internal.gateway;
 
 import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.access.Authenticator;
 import dev.carabiner.internal.access.Caller;
 import dev.carabiner.internal.gateway.limits.ClientKey;
 import java.util.Optional;
@@ -29,8 +30,7 @@ public record Sender(
      * @throws OperationFailure {@code unauthenticated}
      */
     public Caller requireCaller() {
-        return callerIfAny()
-                .orElseThrow(() -> RequestAuthenticator.refused("none", "the header Authorization: Bearer TOKEN"));
+        return callerIfAny().orElseThrow(() -> Authenticator.refused("none", "the header Authorization: Bearer TOKEN"));
     }
 
     /**

@@ -210,7 +210,7 @@ public final class GuardedCommand {
     }
 
     private boolean isRunningOut(Lease lease) {
-        boolean isWaitedFor = lease.lost().isComplete() && lease.lost().result() != Loss.EXPIRED;
-        return !isWaitedFor && lease.remaining().compareTo(lastMoment) <= 0;
+        boolean wasEndedByOthers = lease.lost().isComplete() && lease.lost().result() != Loss.EXPIRED;
+        return !wasEndedByOthers && lease.remaining().compareTo(lastMoment) <= 0;
     }
 }

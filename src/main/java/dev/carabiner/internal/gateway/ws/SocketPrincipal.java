@@ -2,6 +2,7 @@ package dev.carabiner.internal.gateway.ws;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.access.Authenticator;
 import dev.carabiner.internal.access.Caller;
 import dev.carabiner.internal.access.Scope;
 import dev.carabiner.internal.gateway.ClientSide;
@@ -77,11 +78,10 @@ final class SocketPrincipal {
      */
     Session session() {
         if (caller.isEmpty() || session.isEmpty()) {
-            throw RequestAuthenticator.refused(
-                    "none yet", "a first frame {\"op\": \"auth\", \"args\": {\"token\": TOKEN}}");
+            throw Authenticator.refused("none yet", "a first frame {\"op\": \"auth\", \"args\": {\"token\": TOKEN}}");
         }
         if (!authenticator.isCurrent(caller.get())) {
-            throw RequestAuthenticator.refused("no longer valid", "another auth frame before the credential expires");
+            throw Authenticator.refused("no longer valid", "another auth frame before the credential expires");
         }
         return session.get();
     }

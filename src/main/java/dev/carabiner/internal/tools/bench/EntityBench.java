@@ -8,7 +8,6 @@ import dev.carabiner.internal.tools.bench.report.Series;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeoutException;
 
 /** Measures requests to entities on three hosts, beside typed ones, keyed requests and a peer, and then their heap. */
 record EntityBench(Stage stage) {
@@ -27,9 +26,9 @@ record EntityBench(Stage stage) {
 
         int each = stage.rounds().sized(INSTANCES_A_MEMBER);
         int all = each * cluster.members().size();
-        double before = heapOf(cluster);
+        double before = cluster.heapBytes();
         cluster.members().get(0).ask(Order.LOAD_ENTITIES.json().put("count", all));
-        Sample weight = Sample.of(Map.of(Figure.HEAP_OF_ENTITY, (heapOf(cluster) - before) / all));
+        Sample weight = Sample.of(Map.of(Figure.HEAP_OF_ENTITY, (cluster.heapBytes() - before) / all));
         stage.figures()
                 .table(
                         "entities without state",
@@ -43,13 +42,5 @@ record EntityBench(Stage stage) {
             List<BenchProcess> members = stage.clusters().started(setup).members();
             return Cost.ofWork(members, members.get(0), order, slot);
         });
-    }
-
-    private static double heapOf(MeasuredCluster cluster) throws TimeoutException {
-        double bytes = 0;
-        for (BenchProcess member : cluster.members()) {
-            bytes += member.ask(Order.WEIGH.json()).getDouble("heap");
-        }
-        return bytes;
     }
 }

@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeoutException;
 
 /** Measures what many leases cost: while they are renewed, while they are held, and afterwards. */
 record LeaseBench(Stage stage, MeasuredCluster cluster) {
@@ -74,11 +73,11 @@ record LeaseBench(Stage stage, MeasuredCluster cluster) {
         int count = stage.rounds().sized(1_000_000);
         Duration delay = stage.rounds().isQuick() ? Duration.ZERO : FORGETTING_DELAY;
         Thread.sleep(delay.toMillis());
-        double start = heapMegabytes();
+        double start = cluster.heapBytes() / 1e6;
         cluster.leader().ask(Order.USE_ONCE.json().put("count", count));
-        Series after = heap("right after", heapMegabytes(), start);
+        Series after = heap("right after", cluster.heapBytes() / 1e6, start);
         Thread.sleep(delay.toMillis());
-        Series later = heap(delay.toSeconds() + " s later", heapMegabytes(), start);
+        Series later = heap(delay.toSeconds() + " s later", cluster.heapBytes() / 1e6, start);
         stage.figures()
                 .table(
                         Stage.counted(count, "locks, each used once"),
@@ -107,13 +106,5 @@ record LeaseBench(Stage stage, MeasuredCluster cluster) {
 
     private static Series heap(String when, double megabytes, double start) {
         return Series.of(when, Sample.of(Map.of(Figure.HEAP, megabytes, Figure.HEAP_ADDED, megabytes - start)));
-    }
-
-    private double heapMegabytes() throws TimeoutException {
-        double bytes = 0;
-        for (BenchProcess member : cluster.members()) {
-            bytes += member.ask(Order.WEIGH.json()).getDouble("heap");
-        }
-        return bytes / 1e6;
     }
 }

@@ -70,6 +70,15 @@ final class MeasuredCluster implements AutoCloseable {
                 Future.join(members.stream().map(member -> member.tell(order)).toList()));
     }
 
+    /** Returns the live heap of all members. */
+    double heapBytes() throws TimeoutException {
+        double bytes = 0;
+        for (BenchProcess member : members()) {
+            bytes += member.ask(Order.WEIGH.json()).getDouble("heap");
+        }
+        return bytes;
+    }
+
     /** Lets callers on one member follow an order for a time slot. */
     @CanIgnoreReturnValue
     Sample work(JsonObject order, TimeSlot slot) throws TimeoutException, InterruptedException {
