@@ -33,7 +33,7 @@ public final class KeyedMember {
      * The most unanswered requests of one handler. Each keeps a few hundred bytes, and its body
      * until it is handled.
      */
-    private static final int UNANSWERED_LIMIT = 10_000;
+    static final int UNANSWERED_LIMIT = 10_000;
 
     /**
      * How long messages wait at most for a ring that their sender has seen. Reading it takes
@@ -104,10 +104,6 @@ public final class KeyedMember {
 
     HotKeyed hotKeys() {
         return hotKeys;
-    }
-
-    int unansweredLimit() {
-        return UNANSWERED_LIMIT;
     }
 
     void hint(long version) {

@@ -43,7 +43,7 @@ final class KeyedSubscription {
         this.context = context;
         this.handler = handler;
         this.forwards = member.lane(context);
-        this.unanswered = new PendingReplies(member.unansweredLimit());
+        this.unanswered = new PendingReplies(KeyedMember.UNANSWERED_LIMIT);
     }
 
     /** Accepts a message on any thread, and keeps the order of those from one thread. */
@@ -140,7 +140,7 @@ final class KeyedSubscription {
             if (!unanswered.add(delivery, deadline, now)) {
                 refuse(
                         delivery,
-                        "address: " + address + " has " + member.unansweredLimit()
+                        "address: " + address + " has " + KeyedMember.UNANSWERED_LIMIT
                                 + " unanswered requests at the owner (expected: fewer; wait for some to complete)",
                         routes);
                 return;

@@ -19,9 +19,4 @@ public record LockPorts(
         MemberBus bus,
         IntFunction<Register> registers,
         Supplier<Distances> distances,
-        LockObserver observer) {
-    /** Creates ports without distances or an observer. */
-    public LockPorts(String memberId, Ticker ticker, Timers timers, MemberBus bus, IntFunction<Register> registers) {
-        this(memberId, ticker, timers, bus, registers, () -> Distances.NONE, LockObserver.NONE);
-    }
-}
+        LockObserver observer) {}

@@ -23,16 +23,4 @@ public record LockSettings(
         LockLimits limits,
         int waitersPerMember,
         long waitBytes,
-        long historyBytes) {
-    /** Settings without a history. */
-    public LockSettings(
-            int shards,
-            boolean strict,
-            boolean durable,
-            Duration coldStartGrace,
-            LockLimits limits,
-            int waitersPerMember,
-            long waitBytes) {
-        this(shards, strict, durable, coldStartGrace, limits, waitersPerMember, waitBytes, 0);
-    }
-}
+        long historyBytes) {}

@@ -36,12 +36,6 @@ public record ClusterDocument(
         unusableFiles = List.copyOf(unusableFiles);
     }
 
-    /** Describes a member that knows no id, and can use all its files. */
-    public ClusterDocument(
-            String cluster, String member, int members, Raft raft, String version, long startedSeconds, int format) {
-        this(cluster, Optional.empty(), member, members, raft, version, startedSeconds, format, List.of());
-    }
-
     /**
      * The members that keep the registers.
      *

@@ -53,7 +53,7 @@ class StateTransferTest {
                 new Operation.Write("empty", Version.NONE, Buffer.buffer()),
                 new Operation.Write("r", Version.NONE, LARGE),
                 new Operation.Write("s", Version.NONE, LARGE),
-                new Operation.Count("n", OptionalLong.empty(), 3, "a", 1, 1));
+                new Operation.Count("n", OptionalLong.empty(), 3, "a", 1, 1, false));
         for (int index = 0; index < log.size(); index++) {
             OperationResult unused = registers.apply(new Version(0, index + 1), log.get(index));
         }

@@ -80,7 +80,8 @@ public final class SimOperations implements ClusterOperations {
 
     @Override
     public Future<ClusterDocument> get() {
-        return Future.succeededFuture(new ClusterDocument("simulated", name, 0, NO_VOTERS, "", 0, Format.NEWEST));
+        return Future.succeededFuture(new ClusterDocument(
+                "simulated", Optional.empty(), name, 0, NO_VOTERS, "", 0, Format.NEWEST, List.of()));
     }
 
     @Override

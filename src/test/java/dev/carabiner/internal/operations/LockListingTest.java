@@ -4,6 +4,7 @@ import static dev.carabiner.internal.lock.service.LockTestCluster.code;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.ErrorCode;
+import dev.carabiner.internal.lock.LockObserver;
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.LockSettings;
 import dev.carabiner.internal.lock.messages.MemberMessage;
@@ -12,6 +13,7 @@ import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockLimits;
 import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.lock.service.LockMember;
+import dev.carabiner.internal.ports.Distances;
 import dev.carabiner.internal.ports.ManualRing;
 import dev.carabiner.internal.ports.ManualTime;
 import dev.carabiner.internal.ports.ScriptedBus;
@@ -58,9 +60,16 @@ final class LockListingTest {
             registers.add(new ScriptedRegister(time));
         }
         LockSettings settings =
-                new LockSettings(SHARDS, true, false, Duration.ZERO, LockLimits.DEFAULT, 1_000, Long.MAX_VALUE);
+                new LockSettings(SHARDS, true, false, Duration.ZERO, LockLimits.DEFAULT, 1_000, Long.MAX_VALUE, 0);
         return new LockMember(
-                new LockPorts("m1", time, time, new ScriptedBus((to, bytes) -> deliver(bytes)), registers::get),
+                new LockPorts(
+                        "m1",
+                        time,
+                        time,
+                        new ScriptedBus((to, bytes) -> deliver(bytes)),
+                        registers::get,
+                        () -> Distances.NONE,
+                        LockObserver.NONE),
                 ring,
                 settings);
     }

@@ -176,6 +176,7 @@ class DocumentsTest {
     void cluster_showsWhatItsPromisesRestOn() {
         assertThat(new ClusterDocument(
                                 "carabiner-me",
+                                Optional.empty(),
                                 "node-1",
                                 3,
                                 new ClusterDocument.Raft(
@@ -198,7 +199,8 @@ class DocumentsTest {
                                         Optional.empty()),
                                 "0.1.0",
                                 0,
-                                3)
+                                3,
+                                List.of())
                         .toJson())
                 .isEqualTo(json("{'cluster':'carabiner-me','member':'node-1','consistency':'dev','members':3,"
                         + "'raft':{'mode':'auto','members':1,"

@@ -190,7 +190,8 @@ final class SimulationCluster {
                 profile.coldStartGrace(),
                 limits,
                 limits.waitersPerLock(),
-                Long.MAX_VALUE);
+                Long.MAX_VALUE,
+                0);
         LockMember locks = new LockMember(ports, member.membership(), settings);
         bus.listen(member.id(), locks::onMessage);
         ports.bus().onClosed(peer -> history.reached("a closed connection"));

@@ -4,6 +4,7 @@ import dev.carabiner.Lease;
 import dev.carabiner.internal.base.trace.RequestId;
 import dev.carabiner.internal.holder.HolderLocks;
 import dev.carabiner.internal.holder.lease.HolderLease;
+import dev.carabiner.internal.lock.LockObserver;
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.LockSettings;
 import dev.carabiner.internal.lock.Shards;
@@ -12,6 +13,7 @@ import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.lock.service.LockMember;
 import dev.carabiner.internal.operations.CoordinatorLink;
 import dev.carabiner.internal.operations.LockOperations;
+import dev.carabiner.internal.ports.Distances;
 import dev.carabiner.internal.protocol.BreakArgs;
 import dev.carabiner.internal.protocol.LockBounds;
 import dev.carabiner.internal.values.LockName;
@@ -36,8 +38,8 @@ final class SpreadCluster {
     static final Duration TTL = Duration.ofSeconds(10);
 
     private static final int SHARDS = 2;
-    private static final LockSettings SETTINGS =
-            new LockSettings(SHARDS, true, false, Duration.ofSeconds(1), LockLimits.DEFAULT, 100_000, Long.MAX_VALUE);
+    private static final LockSettings SETTINGS = new LockSettings(
+            SHARDS, true, false, Duration.ofSeconds(1), LockLimits.DEFAULT, 100_000, Long.MAX_VALUE, 0);
     private static final LockBounds BOUNDS = new LockBounds(TTL, TTL, TTL, TTL);
 
     final SimMembers members;
@@ -90,9 +92,14 @@ final class SpreadCluster {
     Host start() {
         SimMembers.SimMember member = members.start("n" + started++);
         SimContext context = member.context();
-        LockPorts ports = new LockPorts(member.id(), context, context, bus.port(member.id()), shard -> registers
-                .get(shard)
-                .port(member.id(), context));
+        LockPorts ports = new LockPorts(
+                member.id(),
+                context,
+                context,
+                bus.port(member.id()),
+                shard -> registers.get(shard).port(member.id(), context),
+                () -> Distances.NONE,
+                LockObserver.NONE);
         LockMember service = new LockMember(ports, member.membership(), SETTINGS);
         bus.listen(member.id(), service::onMessage);
         context.enter(service::start);

@@ -59,12 +59,7 @@ public sealed interface Operation {
             long number,
             long lowestOpen,
             boolean sparse)
-            implements Operation {
-        /** A count of the formats before 5. */
-        public Count(String counter, OptionalLong expected, long value, String member, long number, long lowestOpen) {
-            this(counter, expected, value, member, number, lowestOpen, false);
-        }
-    }
+            implements Operation {}
 
     /** Drops the counter results that were kept for a member, because it leaves or has gone. */
     record Forget(String member) implements Operation {}

@@ -7,11 +7,8 @@ import dev.carabiner.internal.base.trace.RequestId;
 import dev.carabiner.internal.base.trace.RequestIds;
 import dev.carabiner.internal.gateway.AwaitedReplies;
 import dev.carabiner.internal.gateway.Failures;
-import dev.carabiner.internal.gateway.Gateway;
-import dev.carabiner.internal.gateway.GatewayObserver;
 import dev.carabiner.internal.gateway.ObservedOperations;
 import dev.carabiner.internal.gateway.SocketBound;
-import dev.carabiner.internal.operations.Operations;
 import dev.carabiner.internal.operations.Session;
 import dev.carabiner.internal.protocol.BadRequests;
 import dev.carabiner.internal.protocol.EntityArgs;
@@ -74,10 +71,6 @@ public final class EventBusGateway {
      * @param caller the caller that stands for all senders: processes on the cluster's event bus
      *     are trusted and not distinguished
      */
-    public static Future<EventBusGateway> open(Vertx vertx, Operations operations, Caller caller) {
-        return open(vertx, ObservedOperations.behind(Gateway.BUS, operations, GatewayObserver.NONE), caller);
-    }
-
     public static Future<EventBusGateway> open(Vertx vertx, ObservedOperations operations, Caller caller) {
         EventBusGateway gateway = new EventBusGateway(vertx, operations, caller);
         return gateway.consumer.completion().map(gateway);

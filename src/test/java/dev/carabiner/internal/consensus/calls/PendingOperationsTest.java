@@ -13,7 +13,7 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 final class PendingOperationsTest {
-    private static final Operation COUNT = new Operation.Count("c", OptionalLong.empty(), 1, "self", 1, 1);
+    private static final Operation COUNT = new Operation.Count("c", OptionalLong.empty(), 1, "self", 1, 1, false);
     private static final OperationResult APPLIED =
             new OperationResult.Applied(Version.NONE, Version.NONE, Optional.empty());
     private static final OperationResult REFUSED = new OperationResult.Refused(OperationResult.Reason.NO_LEADER);

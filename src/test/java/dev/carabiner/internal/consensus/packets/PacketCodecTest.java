@@ -63,8 +63,8 @@ class PacketCodecTest {
                     new Vitals(
                             7, false, true, false, Duration.ofMillis(1), Duration.ofMillis(2), Duration.ofMillis(3))),
             new Packet.Call(9, "g", 3, new Operation.Forget("m")),
-            new Packet.Call(9, "g", 3, new Operation.Count("c", OptionalLong.of(3), -1, "m", 7, 6)),
-            new Packet.Call(9, "g", 3, new Operation.Count("c", OptionalLong.empty(), 1, "m", 7, 6)),
+            new Packet.Call(9, "g", 3, new Operation.Count("c", OptionalLong.of(3), -1, "m", 7, 6, false)),
+            new Packet.Call(9, "g", 3, new Operation.Count("c", OptionalLong.empty(), 1, "m", 7, 6, false)),
             new Packet.Start(GENERATION, "a", registers()),
             new Packet.Call(9, "g", 3, WRITE),
             new Packet.Call(9, "g", 3, new Operation.Read("r")),

@@ -11,11 +11,11 @@ class CountersTest {
     private final Counters counters = new Counters();
 
     private static Operation.Count add(long value, String member, long number, long open) {
-        return new Operation.Count("c", OptionalLong.empty(), value, member, number, open);
+        return new Operation.Count("c", OptionalLong.empty(), value, member, number, open, false);
     }
 
     private static Operation.Count set(long expected, long value, long number) {
-        return new Operation.Count("c", OptionalLong.of(expected), value, "a", number, number);
+        return new Operation.Count("c", OptionalLong.of(expected), value, "a", number, number, false);
     }
 
     @Test
@@ -46,13 +46,13 @@ class CountersTest {
     @Test
     void counters_beyondTheBound_areRefused() {
         for (int i = 0; i < Counters.DENSE_LIMIT; i++) {
-            assertThat(counters.count(new Operation.Count("c" + i, OptionalLong.empty(), 1, "a", i + 1, i + 1)))
+            assertThat(counters.count(new Operation.Count("c" + i, OptionalLong.empty(), 1, "a", i + 1, i + 1, false)))
                     .hasValue(1);
         }
 
-        assertThat(counters.count(new Operation.Count("more", OptionalLong.empty(), 1, "b", 1, 1)))
+        assertThat(counters.count(new Operation.Count("more", OptionalLong.empty(), 1, "b", 1, 1, false)))
                 .isEmpty();
-        assertThat(counters.count(new Operation.Count("c7", OptionalLong.empty(), 1, "b", 2, 2)))
+        assertThat(counters.count(new Operation.Count("c7", OptionalLong.empty(), 1, "b", 2, 2, false)))
                 .hasValue(2);
     }
 

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.internal.access.Caller;
 import dev.carabiner.internal.gateway.Await;
+import dev.carabiner.internal.gateway.Gateway;
+import dev.carabiner.internal.gateway.GatewayObserver;
+import dev.carabiner.internal.gateway.ObservedOperations;
 import dev.carabiner.internal.gateway.ScriptedOperations;
 import dev.carabiner.internal.operations.Session.Close;
 import io.vertx.core.Future;
@@ -33,7 +36,10 @@ class EventBusGatewayIT {
     @BeforeEach
     void open(Vertx unclustered) throws Exception {
         vertx = unclustered;
-        gateway = Await.result(EventBusGateway.open(vertx, operations, Caller.anybody("bus")));
+        gateway = Await.result(EventBusGateway.open(
+                vertx,
+                ObservedOperations.behind(Gateway.BUS, operations, GatewayObserver.NONE),
+                Caller.anybody("bus")));
     }
 
     @Test

@@ -167,6 +167,7 @@ public final class WireOperations implements Operations {
             case CLUSTER_GET ->
                 new ClusterDocument(
                                 "shop",
+                                Optional.empty(),
                                 "node-1",
                                 3,
                                 new ClusterDocument.Raft(
@@ -189,7 +190,8 @@ public final class WireOperations implements Operations {
                                         Optional.of("node-1")),
                                 "0.1.0",
                                 1_795_000_000,
-                                3)
+                                3,
+                                List.of())
                         .toJson();
             case RING_GET -> RingDocuments.ring(7, RING);
             case MEMBERS_LIST -> MemberDocuments.listAt(7, List.of(member("node-1", true)));

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.lock.coordinator;
 
+import dev.carabiner.internal.lock.LockObserver;
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.LockSettings;
 import dev.carabiner.internal.lock.messages.MemberMessage;
@@ -7,6 +8,7 @@ import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockLimits;
 import dev.carabiner.internal.lock.rules.LockReply;
 import dev.carabiner.internal.lock.rules.TestLimits;
+import dev.carabiner.internal.ports.Distances;
 import dev.carabiner.internal.ports.ManualRing;
 import dev.carabiner.internal.ports.ManualTime;
 import dev.carabiner.internal.ports.ScriptedBus;
@@ -29,9 +31,16 @@ public final class RouterQueue {
         ring.show(ManualRing.viewOf(1, List.of("owner"), List.of()));
         List<LockCommand> sent = new ArrayList<>();
         LockRouter router = new LockRouter(
-                new LockPorts("me", time, time, new ScriptedBus(), shard -> new ScriptedRegister(time)),
+                new LockPorts(
+                        "me",
+                        time,
+                        time,
+                        new ScriptedBus(),
+                        shard -> new ScriptedRegister(time),
+                        () -> Distances.NONE,
+                        LockObserver.NONE),
                 ring,
-                new LockSettings(1, true, false, Duration.ZERO, TestLimits.withWindow(LockLimits.DEFAULT, 1), 1, 1),
+                new LockSettings(1, true, false, Duration.ZERO, TestLimits.withWindow(LockLimits.DEFAULT, 1), 1, 1, 0),
                 (to, message) -> ((MemberMessage.Commands) message).items().forEach(item -> sent.add(item.command())),
                 () -> 0);
         Stream.concat(LeaseOp.fillers(LeaseOp.ACQUIRE, LockRouter.WINDOW_FACTOR).stream(), arrivals.stream())

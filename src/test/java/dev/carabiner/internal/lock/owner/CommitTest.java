@@ -3,6 +3,7 @@ package dev.carabiner.internal.lock.owner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.lock.EndedLeases;
+import dev.carabiner.internal.lock.LockObserver;
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.LockSettings;
 import dev.carabiner.internal.lock.messages.MemberMessage.HandedOver.HandoverState;
@@ -14,6 +15,7 @@ import dev.carabiner.internal.lock.rules.LockReply;
 import dev.carabiner.internal.lock.rules.Push;
 import dev.carabiner.internal.lock.rules.ShardState;
 import dev.carabiner.internal.lock.service.LockTestCluster;
+import dev.carabiner.internal.ports.Distances;
 import dev.carabiner.internal.ports.ManualRing;
 import dev.carabiner.internal.ports.ManualTime;
 import dev.carabiner.internal.ports.ScriptedBus;
@@ -35,9 +37,10 @@ final class CommitTest {
     private final ManualTime time = new ManualTime();
     private final ScriptedRegister register = new ScriptedRegister(time);
     private final LaneServices services = new LaneServices(
-            new LockPorts("m1", time, time, new ScriptedBus(), shard -> register),
+            new LockPorts(
+                    "m1", time, time, new ScriptedBus(), shard -> register, () -> Distances.NONE, LockObserver.NONE),
             new ManualRing(),
-            new LockSettings(1, true, false, Duration.ZERO, LockLimits.DEFAULT, 10, Long.MAX_VALUE),
+            new LockSettings(1, true, false, Duration.ZERO, LockLimits.DEFAULT, 10, Long.MAX_VALUE, 0),
             new Watermarks(LockLimits.DEFAULT),
             new Silence(),
             new RequestLogContext("m1"));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.Member;
 import dev.carabiner.internal.base.binary.Format;
+import dev.carabiner.internal.lock.LockObserver;
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.LockSettings;
 import dev.carabiner.internal.lock.messages.MemberMessage;
@@ -20,6 +21,7 @@ import dev.carabiner.internal.lock.rules.TestLimits;
 import dev.carabiner.internal.lock.rules.Ticket;
 import dev.carabiner.internal.lock.service.LockMember;
 import dev.carabiner.internal.lock.service.LockTestCluster;
+import dev.carabiner.internal.ports.Distances;
 import dev.carabiner.internal.ports.ManualRing;
 import dev.carabiner.internal.ports.RingView;
 import dev.carabiner.internal.ports.ScriptedBus;
@@ -773,9 +775,11 @@ final class ShardLaneTest {
                             ScriptedRegister copy = new ScriptedRegister(cluster.time);
                             copy.overwrite(cluster.register.state());
                             return copy;
-                        }),
+                        },
+                        () -> Distances.NONE,
+                        LockObserver.NONE),
                 ring,
-                new LockSettings(8, true, false, Duration.ZERO, LockLimits.DEFAULT, 1, 1));
+                new LockSettings(8, true, false, Duration.ZERO, LockLimits.DEFAULT, 1, 1, 0));
         successor.start();
 
         ring.show(ManualRing.viewBesideALeave(2, "m2", staying, leaving));

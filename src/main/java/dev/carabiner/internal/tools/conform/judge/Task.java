@@ -17,8 +17,4 @@ public record Task(
         long hold,
         Optional<Long> pause,
         Optional<Long> close,
-        Optional<String> entity) {
-    public Task(String lock, long ttl, long maxWait, long hold, Optional<Long> pause, Optional<Long> close) {
-        this(lock, ttl, maxWait, hold, pause, close, Optional.empty());
-    }
-}
+        Optional<String> entity) {}

@@ -34,7 +34,7 @@ final class TranscriptText {
     static Transcript parse(String text) {
         TranscriptText read = new TranscriptText();
         text.lines().map(String::strip).filter(line -> !line.isEmpty()).forEach(line -> read.add(line.split(" +")));
-        Task task = new Task("jobs", 1_500, 1_000, 1_000, read.pause, Optional.empty());
+        Task task = new Task("jobs", 1_500, 1_000, 1_000, read.pause, Optional.empty(), Optional.empty());
         return new Transcript(task, Rule.L2, Set.of(Report.values()), read.spent, read.entries, read.over + 10);
     }
 
