@@ -11,9 +11,9 @@ import dev.carabiner.internal.gateway.ObservedOperations;
 import dev.carabiner.internal.gateway.Readiness;
 import dev.carabiner.internal.gateway.TrustedProxies;
 import dev.carabiner.internal.gateway.http.GatewaySecurity;
-import dev.carabiner.internal.gateway.server.Exposure;
 import dev.carabiner.internal.gateway.server.GatewaySettings;
 import dev.carabiner.internal.gateway.server.Gateways;
+import dev.carabiner.internal.gateway.server.InsecureSettingWarnings;
 import dev.carabiner.internal.gateway.server.MemberLibraries;
 import dev.carabiner.internal.hazelcast.ClusterMember;
 import dev.carabiner.internal.holder.HolderLocks;
@@ -118,7 +118,7 @@ public final class Carabiner {
         } catch (InvalidOptionException | IllegalStateException unusable) {
             return Future.failedFuture(unusable);
         }
-        Exposure.of(options).forEach(warning -> LOG.log(System.Logger.Level.WARNING, warning));
+        InsecureSettingWarnings.of(options).forEach(warning -> LOG.log(System.Logger.Level.WARNING, warning));
         EventBusOptions bus = manager.secured(new EventBusOptions(clustered.getEventBusOptions())
                 .setHost(options.cluster().host())
                 .setPort(options.cluster().busPort().number()));

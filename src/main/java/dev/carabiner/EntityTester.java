@@ -1,6 +1,6 @@
 package dev.carabiner;
 
-import dev.carabiner.internal.entities.typed.LoneHost;
+import dev.carabiner.internal.entities.typed.InMemoryEntityHost;
 import dev.carabiner.internal.mapping.TypedMessages;
 import dev.carabiner.internal.protocol.EntityArgs;
 import io.vertx.core.Future;
@@ -21,7 +21,7 @@ import java.util.function.Function;
 public final class EntityTester<M, R> {
     private final EntityType<M, R> type;
 
-    private final LoneHost<M, R> host;
+    private final InMemoryEntityHost<M, R> host;
 
     private EntityTester(
             EntityType<M, R> type,
@@ -29,7 +29,7 @@ public final class EntityTester<M, R> {
             Function<EntityContext, Future<? extends TypedEntity<M, R>>> factory) {
         this.type = type;
 
-        this.host = new LoneHost<>(type.name(), options, factory);
+        this.host = new InMemoryEntityHost<>(type.name(), options, factory);
     }
 
     /** Hosts entities with the {@link EntityOptions#defaults}, under the token 1. */

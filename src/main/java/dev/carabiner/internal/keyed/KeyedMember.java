@@ -45,7 +45,7 @@ public final class KeyedMember {
     private final String id;
     private final SharedRing ring;
     private final Ticker ticker = new SystemTicker();
-    private final HotKeyed hotKeys = new HotKeyed(ticker);
+    private final HotMessageKeys hotKeys = new HotMessageKeys(ticker);
     private final BusCodecs codecs;
     private final MemberLink link;
     private final Map<String, Consumer<KeyedDelivery>> consumers = new ConcurrentHashMap<>();
@@ -102,7 +102,7 @@ public final class KeyedMember {
         return ticker.nanoTime();
     }
 
-    HotKeyed hotKeys() {
+    HotMessageKeys hotKeys() {
         return hotKeys;
     }
 

@@ -241,7 +241,7 @@ public final class KeyedMessaging {
     }
 
     /** Returns the counts of the keys that this member's consumers receive most often. */
-    public HotKeyed hotKeys() {
+    public HotMessageKeys hotKeys() {
         return member.hotKeys();
     }
 

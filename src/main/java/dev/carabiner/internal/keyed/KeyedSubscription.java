@@ -35,7 +35,7 @@ final class KeyedSubscription {
     private long awaitedVersion;
 
     private boolean closed;
-    private Optional<HotKeyed.Gauge> gauge = Optional.empty();
+    private Optional<HotMessageKeys.Gauge> gauge = Optional.empty();
 
     KeyedSubscription(String address, KeyedMember member, Context context, Handler<KeyedDelivery> handler) {
         this.address = address;
@@ -70,7 +70,7 @@ final class KeyedSubscription {
     void close() {
         closed = true;
         release();
-        gauge.ifPresent(HotKeyed.Gauge::close);
+        gauge.ifPresent(HotMessageKeys.Gauge::close);
     }
 
     /**

@@ -11,7 +11,7 @@ import dev.carabiner.internal.entities.messaging.EntityRequests;
 import dev.carabiner.internal.hotkeys.HotDocuments;
 import dev.carabiner.internal.hotkeys.HotKeys;
 import dev.carabiner.internal.hotkeys.RecentKeys;
-import dev.carabiner.internal.keyed.HotKeyed;
+import dev.carabiner.internal.keyed.HotMessageKeys;
 import dev.carabiner.internal.lock.diagnosis.BreakNote;
 import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.lock.service.LockMember;
@@ -86,7 +86,7 @@ public final class MemberOperations implements Operations {
     private final ClusterOperations cluster;
     private final MemberDrain drain;
     private final RequestIds requestIds = new RequestIds();
-    private final HotKeyed hotKeys;
+    private final HotMessageKeys hotKeys;
     private final EntityRequests entities;
     private final CounterOperations counters;
     private final RequestPacer pacer;
@@ -99,7 +99,7 @@ public final class MemberOperations implements Operations {
             LockBounds bounds,
             ClusterOperations cluster,
             MemberDrain drain,
-            HotKeyed hotKeys,
+            HotMessageKeys hotKeys,
             EntityRequests entities,
             CounterTable counters) {
         this.vertx = vertx;
@@ -320,7 +320,7 @@ public final class MemberOperations implements Operations {
         }
         List<HotKeys.Hot> hotLocks = locks.hotLocks().top(HotDocuments.MOST);
         // Keyed consumers are queried on their own contexts, within a fraction of a second.
-        CallerPromise<List<HotKeyed.HotKey>> hot = new CallerPromise<>(coordination);
+        CallerPromise<List<HotMessageKeys.HotKey>> hot = new CallerPromise<>(coordination);
         hotKeys.top(HotDocuments.MOST).onComplete(hot);
         return hot.future().map(keys -> {
             List<JsonObject> documents = keys.stream()

@@ -37,7 +37,7 @@ public final class LeaderDuties {
     private final AbsentVoters absent;
     private final LivenessCheck livenessCheck;
     private final LeaderChanges leaderChanges;
-    private QuietLog quiet = new QuietLog(0);
+    private IdleLogCompaction quiet = new IdleLogCompaction(0);
     private long cleanedNanos;
 
     public LeaderDuties(
@@ -60,7 +60,7 @@ public final class LeaderDuties {
     /** This member has become the leader. */
     public void onElected(long nowNanos) {
         cleanedNanos = nowNanos;
-        quiet = new QuietLog(nowNanos);
+        quiet = new IdleLogCompaction(nowNanos);
         livenessCheck.end();
     }
 

@@ -8,7 +8,7 @@ import dev.carabiner.internal.base.trace.RequestIds;
 import dev.carabiner.internal.gateway.AwaitedReplies;
 import dev.carabiner.internal.gateway.Failures;
 import dev.carabiner.internal.gateway.ObservedOperations;
-import dev.carabiner.internal.gateway.SocketBound;
+import dev.carabiner.internal.gateway.WebSocketOnlyCheck;
 import dev.carabiner.internal.operations.Session;
 import dev.carabiner.internal.protocol.BadRequests;
 import dev.carabiner.internal.protocol.EntityArgs;
@@ -92,7 +92,7 @@ public final class EventBusGateway {
             BusRequest request = BusRequest.parse(message.body());
             op = request.op();
             args = request.args();
-            SocketBound.refuse(op, args);
+            WebSocketOnlyCheck.refuse(op, args);
             String stated = message.headers().get(TIMEOUT_HEADER);
             long timeout = stated == null ? DEFAULT_TIMEOUT_MILLIS : millis(stated);
             args = withDefaultWait(op, args, timeout);

@@ -8,7 +8,7 @@ import dev.carabiner.internal.gateway.AwaitedReplies;
 import dev.carabiner.internal.gateway.Exchange;
 import dev.carabiner.internal.gateway.Failures;
 import dev.carabiner.internal.gateway.ObservedOperations;
-import dev.carabiner.internal.gateway.limits.OpenCount;
+import dev.carabiner.internal.gateway.limits.ConcurrencyLimit;
 import dev.carabiner.internal.operations.Session;
 import dev.carabiner.internal.operations.Session.Close;
 import io.vertx.core.Context;
@@ -36,7 +36,7 @@ import java.util.function.UnaryOperator;
 public final class HttpGateway {
     private final VersionedReads reads;
     private final ObservedOperations operations;
-    private final OpenCount open;
+    private final ConcurrencyLimit open;
     private final BodyReader bodies;
 
     // Owned by the context that serves the requests.
@@ -52,7 +52,7 @@ public final class HttpGateway {
      * @param context the context that serves the requests
      * @param open counts requests in progress, those of other contexts included
      */
-    public HttpGateway(Context context, ObservedOperations operations, BodyReader bodies, OpenCount open) {
+    public HttpGateway(Context context, ObservedOperations operations, BodyReader bodies, ConcurrencyLimit open) {
         this.reads = new VersionedReads(context);
         this.operations = operations;
         this.open = open;

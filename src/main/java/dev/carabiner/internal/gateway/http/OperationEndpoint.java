@@ -3,7 +3,7 @@ package dev.carabiner.internal.gateway.http;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.gateway.JsonText;
-import dev.carabiner.internal.gateway.SocketBound;
+import dev.carabiner.internal.gateway.WebSocketOnlyCheck;
 import dev.carabiner.internal.protocol.BadRequests;
 import dev.carabiner.internal.protocol.Op;
 import io.vertx.core.buffer.Buffer;
@@ -66,7 +66,7 @@ record OperationEndpoint(
             }
             args.put(name, value);
         });
-        SocketBound.refuse(op.label(), args);
+        WebSocketOnlyCheck.refuse(op.label(), args);
         // The schema refuses the names "." and "..", which a router may resolve as path steps.
         if (FREQUENT.contains(op) && !names.containsValue(".") && !names.containsValue("..")) {
             schema.checkNames(args);

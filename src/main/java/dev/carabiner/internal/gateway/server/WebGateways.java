@@ -4,11 +4,11 @@ import dev.carabiner.internal.gateway.ObservedOperations;
 import dev.carabiner.internal.gateway.http.BodyReader;
 import dev.carabiner.internal.gateway.http.HttpGateway;
 import dev.carabiner.internal.gateway.limits.ClientRates;
+import dev.carabiner.internal.gateway.limits.ConcurrencyLimit;
 import dev.carabiner.internal.gateway.limits.ConnectionLimiter;
-import dev.carabiner.internal.gateway.limits.OpenCount;
 import dev.carabiner.internal.gateway.limits.ResponseBudget;
 import dev.carabiner.internal.gateway.ws.BacklogBudget;
-import dev.carabiner.internal.gateway.ws.EventHandover;
+import dev.carabiner.internal.gateway.ws.EventDispatcher;
 import dev.carabiner.internal.gateway.ws.SocketLimits;
 import dev.carabiner.internal.gateway.ws.SocketTimeouts;
 import dev.carabiner.internal.gateway.ws.WebSocketGateway;
@@ -35,8 +35,8 @@ final class WebGateways {
     private final ObservedOperations http;
     private final ObservedOperations webSocket;
     private final SocketLimits limits;
-    private final OpenCount requests;
-    private final OpenCount sockets;
+    private final ConcurrencyLimit requests;
+    private final ConcurrencyLimit sockets;
     private final ConcurrentMap<Context, Pair> byContext = new ConcurrentHashMap<>();
 
     private volatile boolean closing;
@@ -59,9 +59,9 @@ final class WebGateways {
         this.http = http;
         this.webSocket = webSocket;
         this.limits = new SocketLimits(
-                settings.frame(), times, rates, BacklogBudget.ofHeap(), budget, EventHandover.ofHeap());
-        this.requests = new OpenCount("requests", settings.connections());
-        this.sockets = new OpenCount("sockets", settings.connections());
+                settings.frame(), times, rates, BacklogBudget.ofHeap(), budget, EventDispatcher.ofHeap());
+        this.requests = new ConcurrencyLimit("requests", settings.connections());
+        this.sockets = new ConcurrencyLimit("sockets", settings.connections());
     }
 
     /** Opens the gateways of the member's own server on the current context. */

@@ -19,4 +19,4 @@ public record SocketLimits(
         ClientRates rates,
         BacklogBudget backlogs,
         ResponseBudget responses,
-        EventHandover events) {}
+        EventDispatcher events) {}

@@ -6,8 +6,8 @@ import dev.carabiner.internal.gateway.AdmittedRequest;
 import dev.carabiner.internal.gateway.Exchange;
 import dev.carabiner.internal.gateway.ObservedOperations;
 import dev.carabiner.internal.gateway.RawRoute;
+import dev.carabiner.internal.gateway.limits.ConcurrencyLimit;
 import dev.carabiner.internal.gateway.limits.ConnectionLimiter;
-import dev.carabiner.internal.gateway.limits.OpenCount;
 import dev.carabiner.internal.protocol.BadRequests;
 import dev.carabiner.internal.vertx.Channels;
 import dev.carabiner.internal.vertx.Contexts;
@@ -43,7 +43,7 @@ public final class WebSocketGateway {
 
     private final Context context;
     private final ObservedOperations operations;
-    private final OpenCount open;
+    private final ConcurrencyLimit open;
     private final ConnectionLimiter limiter;
     private final SocketLimits limits;
 
@@ -61,7 +61,7 @@ public final class WebSocketGateway {
             ObservedOperations operations,
             ConnectionLimiter limiter,
             SocketLimits limits,
-            OpenCount open) {
+            ConcurrencyLimit open) {
         this.context = context;
         this.operations = operations;
         this.limiter = limiter;

@@ -84,7 +84,7 @@ final class LeaderWatch {
     }
 
     private void readSoon() {
-        Duration delay = PollPace.afterEvent(holderCount());
+        Duration delay = GroupPollDelays.afterEvent(holderCount());
         if (delay.isZero()) {
             read(this::get);
         } else {
@@ -124,7 +124,7 @@ final class LeaderWatch {
     }
 
     private Duration pollInterval() {
-        return PollPace.betweenGroupReads(kind.pollInterval, holderCount());
+        return GroupPollDelays.betweenGroupReads(kind.pollInterval, holderCount());
     }
 
     private int holderCount() {

@@ -243,8 +243,9 @@ final class Participation {
             // have more time for the participants that still lack partitions.
             return Future.succeededFuture(
                     free.isEmpty()
-                            ? PollPace.stretched(POLL_INTERVAL, group.size())
-                            : PollPace.stretched(backoff.next(), group.size()).plus(PollPace.afterEvent(group.size())));
+                            ? GroupPollDelays.stretched(POLL_INTERVAL, group.size())
+                            : GroupPollDelays.stretched(backoff.next(), group.size())
+                                    .plus(GroupPollDelays.afterEvent(group.size())));
         });
     }
 

@@ -146,7 +146,7 @@ final class PartitionShare {
     private int offsetAmong(int free) {
         // In a large group, the participants below their quota have neighbouring ranks. The golden
         // ratio spreads their offsets over all free partitions.
-        return participants > PollPace.SMALL_GROUP
+        return participants > GroupPollDelays.SMALL_GROUP
                 ? (int) (rank * GOLDEN_RATIO % 1 * free)
                 : rank * free / participants;
     }

@@ -10,7 +10,7 @@ import dev.carabiner.internal.gateway.RawPeer;
 import dev.carabiner.internal.gateway.RawPeer.Response;
 import dev.carabiner.internal.gateway.Readiness;
 import dev.carabiner.internal.gateway.http.ContractExamples.Request;
-import dev.carabiner.internal.gateway.limits.OpenCount;
+import dev.carabiner.internal.gateway.limits.ConcurrencyLimit;
 import dev.carabiner.internal.protocol.Op;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -153,7 +153,7 @@ class ContractIT {
                 vertx.getOrCreateContext(),
                 ObservedOperations.behind(Gateway.HTTP, OPERATIONS, GatewayObserver.NONE),
                 new BodyReader(vertx, 1024),
-                new OpenCount("requests", 1));
+                new ConcurrencyLimit("requests", 1));
 
         TreeSet<String> routes = new TreeSet<>(new HttpRoutes(Contract.load(), () -> gateway, health).all());
         routes.remove("GET /metrics");

@@ -30,7 +30,7 @@ class SocketOutputTest {
                 new ClientRates(OptionalInt.empty(), OptionalInt.empty()),
                 BacklogBudget.ofHeap(),
                 ResponseBudget.ofHeap(() -> {}),
-                EventHandover.ofHeap());
+                EventDispatcher.ofHeap());
         SocketOutput output = new SocketOutput(
                 socket(),
                 new EmbeddedChannel(),

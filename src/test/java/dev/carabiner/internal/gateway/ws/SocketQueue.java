@@ -43,7 +43,7 @@ public final class SocketQueue implements SocketIntake.Outlet {
                 new ClientRates(rate, rate),
                 BacklogBudget.ofHeap(),
                 ResponseBudget.ofHeap(() -> {}),
-                EventHandover.ofHeap());
+                EventDispatcher.ofHeap());
         SocketIntake intake = new SocketIntake(
                 JsonFrames.plain(), principal(), limits, new ReadBackpressure(() -> {}, () -> {}), this);
         hasRoom = rate.isPresent();

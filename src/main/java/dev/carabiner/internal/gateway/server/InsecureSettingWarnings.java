@@ -8,8 +8,8 @@ import java.util.List;
  * Lists what an attacker on the network could do at the gateways with these settings. A member logs
  * the list when it starts.
  */
-public final class Exposure {
-    private Exposure() {}
+public final class InsecureSettingWarnings {
+    private InsecureSettingWarnings() {}
 
     /** One line for each risk; none on loopback. */
     public static List<String> of(CarabinerOptions options) {

@@ -6,7 +6,7 @@ import java.time.Duration;
  * Stretches the pauses between the reads of a large group. Each participant reads a list that grows with the
  * group, so at a fixed pace the work of the members would grow with the square of its size.
  */
-final class PollPace {
+final class GroupPollDelays {
     /** The size up to which a group keeps its usual pauses. */
     static final int SMALL_GROUP = 40;
 
@@ -15,7 +15,7 @@ final class PollPace {
 
     private static final Duration EVENT_DELAY = Duration.ofMillis(500);
 
-    private PollPace() {}
+    private GroupPollDelays() {}
 
     /** Stretches twice, so that the reads of all participants cost a member the same in any large group. */
     static Duration betweenGroupReads(Duration pause, int participants) {

@@ -35,7 +35,7 @@ import java.util.function.Supplier;
  * @param <M> the type of the messages
  * @param <R> the type of the replies
  */
-public final class LoneHost<M, R> implements Step.Runner {
+public final class InMemoryEntityHost<M, R> implements Step.Runner {
     private final String name;
     private final ManualLoop loop = new ManualLoop();
     private final EntityHost host;
@@ -47,7 +47,7 @@ public final class LoneHost<M, R> implements Step.Runner {
     private long token;
     private boolean moving;
 
-    public LoneHost(
+    public InMemoryEntityHost(
             String name, EntityOptions options, Function<EntityContext, Future<? extends TypedEntity<M, R>>> factory) {
         this.name = name;
         this.host = new EntityHost(

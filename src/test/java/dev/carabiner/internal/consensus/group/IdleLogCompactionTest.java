@@ -1,21 +1,21 @@
 package dev.carabiner.internal.consensus.group;
 
-import static dev.carabiner.internal.consensus.group.QuietLog.LONG_BYTES;
+import static dev.carabiner.internal.consensus.group.IdleLogCompaction.LONG_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-final class QuietLogTest {
-    private final QuietLog log = new QuietLog(0);
+final class IdleLogCompactionTest {
+    private final IdleLogCompaction log = new IdleLogCompaction(0);
     private long registerBytes;
     private long nowNanos;
 
     private List<Boolean> endsAt(long... lengths) {
         return LongStream.of(lengths)
-                .mapToObj(
-                        bytes -> log.shouldCompact(bytes, () -> registerBytes, nowNanos += QuietLog.INTERVAL.toNanos()))
+                .mapToObj(bytes ->
+                        log.shouldCompact(bytes, () -> registerBytes, nowNanos += IdleLogCompaction.INTERVAL.toNanos()))
                 .toList();
     }
 

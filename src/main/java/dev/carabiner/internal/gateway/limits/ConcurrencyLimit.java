@@ -8,13 +8,13 @@ import java.util.concurrent.atomic.AtomicInteger;
  * Counts what is open at one time over all contexts that serve the gateways, and bounds it. A few
  * more may slip in if several contexts open something at the same moment.
  */
-public final class OpenCount {
+public final class ConcurrencyLimit {
     private final String what;
     private final int bound;
     private final AtomicInteger open = new AtomicInteger();
 
     /** @param what the things that are counted, for people */
-    public OpenCount(String what, int bound) {
+    public ConcurrencyLimit(String what, int bound) {
         this.what = what;
         this.bound = bound;
     }

@@ -13,24 +13,24 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-class ExposureTest {
+class InsecureSettingWarningsTest {
     private static final Map<String, String> EVERYWHERE = Map.of("http.host", "192.0.2.1", "insecure", "true");
 
     @Test
     void of_defaults_isNothing() {
-        assertThat(Exposure.of(CarabinerOptions.defaults())).isEmpty();
+        assertThat(InsecureSettingWarnings.of(CarabinerOptions.defaults())).isEmpty();
     }
 
     @Test
     void of_openGateway_saysThatEverybodyMayDoEverything() {
-        assertThat(Exposure.of(CarabinerOptions.defaults().with(EVERYWHERE)))
+        assertThat(InsecureSettingWarnings.of(CarabinerOptions.defaults().with(EVERYWHERE)))
                 .containsExactly(
                         "http.host is 192.0.2.1, auth.mode is none: anyone who can reach the gateway has full access");
     }
 
     @Test
     void of_openGatewayForCertifiedClients_isNothing() {
-        assertThat(Exposure.of(CarabinerOptions.defaults()
+        assertThat(InsecureSettingWarnings.of(CarabinerOptions.defaults()
                         .with(EVERYWHERE)
                         .with(Map.of("http.tls.certificate", "a", "http.tls.key", "b", "http.tls.clientCa", "c"))))
                 .isEmpty();

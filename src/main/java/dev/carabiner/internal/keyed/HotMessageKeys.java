@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
  * The most frequent keys of the messages that this member's consumers receive. Each consumer counts
  * on its own context. Thread-safe.
  */
-public final class HotKeyed {
+public final class HotMessageKeys {
     /**
      * The most consumers that are counted; each takes some kilobytes. An application has
      * few addresses.
@@ -34,7 +34,7 @@ public final class HotKeyed {
     private final Ticker ticker;
     private final Set<Gauge> gauges = ConcurrentHashMap.newKeySet();
 
-    HotKeyed(Ticker ticker) {
+    HotMessageKeys(Ticker ticker) {
         this.ticker = ticker;
     }
 

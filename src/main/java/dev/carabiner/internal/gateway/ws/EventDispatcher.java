@@ -13,8 +13,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * change makes an event for each watcher, so those loops can fall behind without end. Events are
  * hints, and those beyond the bound are dropped, except the loss of a lease. Thread-safe.
  */
-public final class EventHandover {
-    private static final Logger LOG = System.getLogger(EventHandover.class.getName());
+public final class EventDispatcher {
+    private static final Logger LOG = System.getLogger(EventDispatcher.class.getName());
 
     /** An estimate of the JSON tree of an event, with its task. */
     private static final int EVENT_BYTES = 512;
@@ -23,12 +23,12 @@ public final class EventHandover {
     private final AtomicLong waiting = new AtomicLong();
     private final LogRate warnings = LogRate.onceAMinute();
 
-    /** Returns a handover that may use a sixteenth of the heap. */
-    public static EventHandover ofHeap() {
-        return new EventHandover(Runtime.getRuntime().maxMemory() / 16 / EVENT_BYTES);
+    /** Returns a dispatcher that may use a sixteenth of the heap. */
+    public static EventDispatcher ofHeap() {
+        return new EventDispatcher(Runtime.getRuntime().maxMemory() / 16 / EVENT_BYTES);
     }
 
-    EventHandover(long limit) {
+    EventDispatcher(long limit) {
         this.limit = limit;
     }
 

@@ -7,7 +7,7 @@ import java.util.function.LongSupplier;
  * Detects a long log that has nearly stopped growing. It may take days to become full, and each
  * voter would keep it in memory until then.
  */
-final class QuietLog {
+final class IdleLogCompaction {
     static final Duration INTERVAL = Duration.ofSeconds(20);
 
     /** A shorter log is not worth a new generation. */
@@ -18,7 +18,7 @@ final class QuietLog {
     private long checkedNanos;
     private long checkedBytes;
 
-    QuietLog(long nowNanos) {
+    IdleLogCompaction(long nowNanos) {
         checkedNanos = nowNanos;
     }
 

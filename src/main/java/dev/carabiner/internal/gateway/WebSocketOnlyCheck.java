@@ -6,8 +6,8 @@ import dev.carabiner.internal.protocol.Op;
 import io.vertx.core.json.JsonObject;
 
 /** Refuses requests that make sense only over a WebSocket. */
-public final class SocketBound {
-    private SocketBound() {}
+public final class WebSocketOnlyCheck {
+    private WebSocketOnlyCheck() {}
 
     /**
      * Refuses arguments that a gateway without sockets would accept but never honour: a lease that

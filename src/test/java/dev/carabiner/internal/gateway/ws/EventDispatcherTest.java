@@ -13,20 +13,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(VertxExtension.class)
-class EventHandoverTest {
+class EventDispatcherTest {
     @Test
     void pass_whileTheLoopIsBehind_dropsHintsButNoLoss(Vertx vertx) throws Exception {
-        EventHandover handover = new EventHandover(2);
+        EventDispatcher dispatcher = new EventDispatcher(2);
         Context loop = vertx.getOrCreateContext();
         List<String> sent = new CopyOnWriteArrayList<>();
 
         // No event arrives while the loop runs this task.
         loop.runOnContext(now -> {
-            List.of("a", "b", "c").forEach(hint -> handover.pass(loop, LockEvents.CHANGED, () -> sent.add(hint)));
-            handover.pass(loop, LockEvents.LOST, () -> sent.add("lost"));
+            List.of("a", "b", "c").forEach(hint -> dispatcher.pass(loop, LockEvents.CHANGED, () -> sent.add(hint)));
+            dispatcher.pass(loop, LockEvents.LOST, () -> sent.add("lost"));
         });
         Await.until("the loss is sent", () -> sent.contains("lost"));
-        handover.pass(loop, LockEvents.CHANGED, () -> sent.add("d"));
+        dispatcher.pass(loop, LockEvents.CHANGED, () -> sent.add("d"));
         Await.until("hints pass again", () -> sent.contains("d"));
 
         assertThat(sent).containsExactly("a", "b", "lost", "d");
