@@ -103,6 +103,13 @@ final class StartScriptTest {
         assertThat(lines("app/carabiner node")).containsExactly("started");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", "mkdir bin; ln -s \"$JAVA_HOME/bin/java\" bin; PATH=$PWD/bin JAVA_HOME= "})
+    void openJ9_whichWarnsOfXlog_getsNoFlags(String setUp) throws Exception {
+        assertThat(lines("mkdir -p \"$JAVA_HOME/lib/j9vm\"; " + setUp + "app/carabiner members"))
+                .containsExactly("-jar", jar.toString(), "members");
+    }
+
     @Test
     void node_withAnAgent_startsItOnce() throws Exception {
         writeJava("echo \"$JAVA_TOOL_OPTIONS\" >> calls");
