@@ -69,7 +69,7 @@ spec:
             matchLabels: {app: carabiner}
       containers:
         - name: carabiner
-          image: carabiner:0.5.0
+          image: carabiner:0.6.0
           env:
             - name: CARABINER_NAME
               valueFrom: {fieldRef: {fieldPath: metadata.name}}

@@ -1158,7 +1158,7 @@ paths:
                       group: 117667706470400000/5d0c7c5e@10.0.0.1:5901
                       generation: 4
                       begun: '2026-11-23T02:05:14.210Z'
-                    version: 0.5.0
+                    version: 0.6.0
                     started: '2026-11-23T02:05:11Z'
                     format: 6
                     unusableFiles: []
@@ -2377,5 +2377,5 @@ components:
             incarnation: 3
             format: 6
             votes: true
-            release: 0.5.0
+            release: 0.6.0
         version: 7
