@@ -3,6 +3,7 @@ package dev.carabiner.campaigns.crowd;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** A load, the cluster that gets it, and what it may cost. No case may cost a lease. */
@@ -97,14 +98,17 @@ enum Case {
         return this == READERS_DEFAULT_MEMORY ? Set.of("too_many") : Set.of();
     }
 
-    Duration bystanderWaitLimit() {
-        return Duration.ofSeconds(
-                switch (this) {
-                    case HELD_PAUSE -> 5;
-                    // After the stall, the bystander is one of 31 busy connections until the burst has been served.
-                    case BURST_PAUSE, BURST_KILL, BURST_SIGTERM -> 30;
-                    case ROLLING_RESTART -> 10;
-                    default -> 3;
-                });
+    /**
+     * Returns how long the bystander may wait for a free lock. Empty if that grows with the time that
+     * the machine needs for the burst: after the stall, the bystander is one of 31 busy connections.
+     * The baseline then runs the same case, and sets the limit.
+     */
+    Optional<Duration> bystanderWaitLimit() {
+        return switch (this) {
+            case BURST_PAUSE, BURST_KILL, BURST_SIGTERM -> Optional.empty();
+            case HELD_PAUSE -> Optional.of(Duration.ofSeconds(5));
+            case ROLLING_RESTART -> Optional.of(Duration.ofSeconds(10));
+            default -> Optional.of(Duration.ofSeconds(3));
+        };
     }
 }

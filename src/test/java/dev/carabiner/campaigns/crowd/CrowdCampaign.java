@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.ChildProcess;
 import dev.carabiner.Platform;
+import dev.carabiner.ReleasedJar;
+import dev.carabiner.internal.base.binary.Format;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
  *   <li>{@code .cases=BURST,HELD_KILL}: names of {@link Case} (all)
  *   <li>{@code .rounds=N} (3)
  *   <li>{@code .jar=PATH}: the product ({@code target/carabiner.jar})
- *   <li>{@code .baseline=PATH}: the product that processor time is compared with ({@code 30ce912.jar})
+ *   <li>{@code .baseline=PATH}: the product that sets the bystander's limit in a burst with a fault,
+ *       and that processor time is compared with (the latest release)
  *   <li>{@code .jvm=FLAGS}: further flags for all processes
  *   <li>{@code .scale=0.05}: shrinks loads and rests, to try the campaign itself
  * </ul>
@@ -35,8 +38,12 @@ import org.junit.jupiter.api.io.TempDir;
 final class CrowdCampaign {
     private static final Path FOLDER = Path.of("target", "crowd");
     private static final Path JAR = Path.of(Setup.property("jar", "target/carabiner.jar"));
-    private static final Path BASELINE = Path.of(Setup.property("baseline", Setup.FORMAT_4.toString()));
+    private static final Path BASELINE = Path.of(Setup.property(
+            "baseline", ReleasedJar.latestOf(Format.NEWEST).path().toString()));
     private static final int ROUNDS = Integer.parseInt(Setup.property("rounds", "3"));
+
+    /** The bystander may wait twice as long as with the baseline: above the noise, and below a threefold regression. */
+    private static final int WAIT_FACTOR = 2;
 
     @Test
     void cases_inEveryRound_areRight(@TempDir Path directories) throws IOException, InterruptedException {
@@ -46,8 +53,9 @@ final class CrowdCampaign {
         List<Path> wrong = new ArrayList<>();
         for (int round = 0; round < ROUNDS; round++) {
             for (Case load : chosen.isEmpty() ? List.of(Case.values()) : chosen) {
+                Duration waitLimit = waitLimit(load, directories);
                 Setup setup = new Setup(load, JAR, newLogs(load.name()), directories);
-                String verdict = new CrowdRun(setup).run();
+                String verdict = new CrowdRun(setup, waitLimit).run();
                 report(setup, verdict);
                 if (!verdict.startsWith("right")) {
                     wrong.add(setup.logs());
@@ -69,6 +77,16 @@ final class CrowdCampaign {
                 }
             }
         }
+    }
+
+    private static Duration waitLimit(Case load, Path directories) throws IOException, InterruptedException {
+        if (load.bystanderWaitLimit().isPresent()) {
+            return load.bystanderWaitLimit().get();
+        }
+        Setup setup = new Setup(load, BASELINE, newLogs(load.name() + "-baseline"), directories);
+        CrowdRun baseline = new CrowdRun(setup, Application.WAIT);
+        report(setup, baseline.run());
+        return baseline.longestWait().multipliedBy(WAIT_FACTOR);
     }
 
     private static String measure(Processes processes) throws IOException, InterruptedException {

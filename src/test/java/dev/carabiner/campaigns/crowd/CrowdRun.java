@@ -29,15 +29,19 @@ final class CrowdRun {
     private static final int BUSY_THREADS = 8;
 
     private final Setup setup;
+    private final Duration waitLimit;
     private final Processes processes;
     private final List<String> faults = new ArrayList<>();
     private final List<String> findings = new ArrayList<>();
     private final NavigableMap<Long, String> phasesByMillis = new TreeMap<>();
     private OptionalLong faultMillis = OptionalLong.empty();
     private int leader;
+    private Duration longestWait = Duration.ZERO;
 
-    CrowdRun(Setup setup) {
+    /** @param waitLimit how long the bystander may wait for a free lock */
+    CrowdRun(Setup setup, Duration waitLimit) {
         this.setup = setup;
+        this.waitLimit = waitLimit;
         this.processes = new Processes(setup);
     }
 
@@ -57,6 +61,11 @@ final class CrowdRun {
         }
         return (faults.isEmpty() ? "right" : "WRONG " + faults) + "; " + String.join("; ", findings) + "; "
                 + durations();
+    }
+
+    /** Returns the bystander's longest wait in this run; zero if it has reported none. */
+    Duration longestWait() {
+        return longestWait;
     }
 
     private void play() throws IOException, InterruptedException {
@@ -217,7 +226,8 @@ final class CrowdRun {
                         .toList()));
         long millis = state.getLong("longestMillis");
         long fromMillis = state.getLong("longestFromMillis");
-        check(millis <= setup.load().bystanderWaitLimit().toMillis(), "bystander waited too long");
+        longestWait = Duration.ofMillis(millis);
+        check(longestWait.compareTo(waitLimit) <= 0, "bystander waited more than " + seconds(waitLimit.toMillis()));
         Optional.ofNullable(phasesByMillis.floorEntry(fromMillis))
                 .ifPresent(phase -> findings.add("longest wait %d ms, from %s into %s (%s)"
                         .formatted(
