@@ -199,7 +199,8 @@ class CommandTreeTest {
 
         assertThat(CommandTree.of(terminal, line.split(" ")).execute(line.split(" ")))
                 .isEqualTo(74);
-        assertThat(err.toString()).endsWith("carabiner: standard output: No space left on device\n");
+        assertThat(err.toString())
+                .endsWith("carabiner: standard output: No space left on device" + System.lineSeparator());
         assertThat(Thread.currentThread().isInterrupted()).isFalse();
     }
 
