@@ -32,7 +32,10 @@ final class GroupMutants {
                     "the members of a dissolved group form a new one at once",
                     "They wait for the group that has won.",
                     failing("RivalGroupTest#members_ofADissolvedGroup_waitForTheRival_butNotForEver"),
-                    edit("Consensus", "joining.onGroupHeardOf();", "")),
+                    edit(
+                            "Consensus",
+                            "joining.onGroupHeardOf(); transitions.abandonGroup",
+                            "transitions.abandonGroup")),
             Mutant.of(
                     "a member goes on alone with the old tokens",
                     "The others may have issued more.",
