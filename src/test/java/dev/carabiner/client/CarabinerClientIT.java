@@ -235,6 +235,7 @@ final class CarabinerClientIT {
     }
 
     @Test
+    @Tag("slow")
     void lease_isLost_whenAllMembersAreGoneForLongerThanItsTimeToLive() throws Exception {
         try (ThreeMembers doomed = ThreeMembers.start(2, 0, Map.of())) {
             CarabinerClient client = client("alone", doomed);

@@ -12,7 +12,6 @@ import dev.carabiner.spring.Database.Account;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
@@ -22,7 +21,6 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 
 /** Annotated calls with a persistence context that is open for a whole request, as Spring Boot's is by default. */
 @SuppressWarnings("try") // Some locks are only held, and never referenced.
-@Tag("core")
 @ExtendWith(SharedMembers.class)
 final class OpenInViewIT {
     private final Warnings warnings = Warnings.open();

@@ -237,6 +237,7 @@ final class DropInIT {
     }
 
     @Test
+    @Tag("slow")
     void getLock_withATimeoutBeyondTheLongestWait_waitsForAllOfIt() throws Exception {
         try (PlainMembers members = new PlainMembers(1, Map.of("locks.wait.max", "200ms"))) {
             Vertx vertx = members.start();

@@ -113,6 +113,7 @@ final class JavaLocksIT {
     }
 
     @Test
+    @Tag("slow")
     void lease_ofAShortTimeToLive_isRenewedForLong() throws Exception {
         // The lease is renewed after 2 s, and retried until 4 s later, so it survives a pause of
         // nearly 4 s.

@@ -10,12 +10,10 @@ import dev.carabiner.internal.consensus.host.DataDirectory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three processes with data directories come back by themselves, however they have ended. */
-@Tag("core")
 final class DurableClusterIT {
     @TempDir
     private Path folder;

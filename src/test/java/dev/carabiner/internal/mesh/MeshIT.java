@@ -365,6 +365,7 @@ class MeshIT {
     }
 
     @Test
+    @Tag("slow")
     void member_thatCanBeReachedInOneDirectionOnly_isNamedOnBothSides() throws Exception {
         MeshEnd a = member("a");
         MeshEnd b = member("b");

@@ -264,6 +264,7 @@ class TokenGatewaysIT {
     }
 
     @Test
+    @Tag("slow")
     void tokens_takenOutOfTheFile_closeTheirSocketsAndOpenNothing() throws Exception {
         try (RawPeer gone = new RawPeer(port);
                 RawPeer stays = new RawPeer(port)) {

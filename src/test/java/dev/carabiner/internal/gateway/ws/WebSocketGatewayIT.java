@@ -448,6 +448,7 @@ class WebSocketGatewayIT {
     }
 
     @Test
+    @Tag("slow")
     void peer_answeringPings_isKept() throws Exception {
         reopen(new SocketTimeouts(
                 Duration.ofMillis(300), Duration.ofSeconds(6), Duration.ofSeconds(10), Duration.ofSeconds(1)));
