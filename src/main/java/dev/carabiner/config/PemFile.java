@@ -47,7 +47,11 @@ public record PemFile(String key, Path path) {
         // have different encodings, as after ">>" in Windows PowerShell.
         List<PemBlock> blocks = PemBlock.all(new String(content, StandardCharsets.ISO_8859_1).replace("\0", ""));
         try {
-            blocks.stream().filter(block -> !block.isEncrypted()).forEach(PemBlock::bytes);
+            for (PemBlock block : blocks) {
+                if (!block.isEncrypted()) {
+                    byte[] unused = block.bytes();
+                }
+            }
         } catch (IllegalArgumentException garbled) {
             throw refused("PEM with complete blocks: base64 between BEGIN and END");
         }
