@@ -93,10 +93,7 @@ final class CoordinatorMutants {
                     "a wait with a ticket is answered before grants resume",
                     "A short wait whose grant has lapsed gets a lock that a try would get.",
                     failing("OwnershipTest#reclaimPeriod_aWaitWithTheTicketOfALapsedGrant_isNotToldThatTheLockIsHeld"),
-                    edit(
-                            "Acquires",
-                            "&& !wouldDisplaceATry(command)",
-                            "&& command.ticket().isEmpty() && !wouldDisplaceATry(command)")),
+                    edit("Acquires", "TICKET_HOLD_BACK_LIMIT_MILLIS = 1_500", "TICKET_HOLD_BACK_LIMIT_MILLIS = -1")),
             Mutant.of(
                     "the request of a caller that has gone stays",
                     "A request that its caller has abandoned is cancelled for it.",

@@ -20,6 +20,9 @@ final class Acquires {
      */
     private static final long HOLD_BACK_LIMIT_MILLIS = 2_500;
 
+    /** A leaving member resends its waits with their tickets, and gives up on a reply after 1.8 s. */
+    private static final long TICKET_HOLD_BACK_LIMIT_MILLIS = 1_500;
+
     private final Batch batch;
     private final SoftState soft;
     private final Grants grants;
@@ -244,9 +247,10 @@ final class Acquires {
      * The wait is in the queue meanwhile.
      */
     private Optional<LockReply> unlessHeldBack(LockCommand.Acquire command, LockReply reply) {
+        long limitMillis = command.ticket().isEmpty() ? HOLD_BACK_LIMIT_MILLIS : TICKET_HOLD_BACK_LIMIT_MILLIS;
         boolean heldBack = soft.areGrantsPaused()
                 && reply instanceof LockReply.Queued
-                && soft.graceMillis(batch.now.nanos()) <= HOLD_BACK_LIMIT_MILLIS
+                && soft.graceMillis(batch.now.nanos()) <= limitMillis
                 && !wouldDisplaceATry(command)
                 && holdBack(command).isEmpty();
         return heldBack ? Optional.empty() : Optional.of(reply);

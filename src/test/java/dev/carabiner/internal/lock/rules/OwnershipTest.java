@@ -324,6 +324,14 @@ final class OwnershipTest {
     }
 
     @Test
+    void grace_thatOutlastsTheCallOfALeavingMember_holdsBackNoReplyToAWaitWithATicket() {
+        ShardBench young = ShardBench.cold(LockLimits.DEFAULT, Duration.ofSeconds(2), Set.of());
+
+        assertThat(young.say(Commands.waitAgain(exclusive("a"), new Ticket(1, 1))))
+                .isInstanceOf(LockReply.Queued.class);
+    }
+
+    @Test
     void reclaimPeriod_aNewWaitWhoseCoordinatorDies_blocksTheLockOnlyUntilItsGrantLapses() {
         ShardBench next = bench.crashTo("m2", "silent");
         next.step(waitFor(exclusive("a"), "dead", 1));
