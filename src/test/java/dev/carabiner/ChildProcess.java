@@ -60,7 +60,7 @@ public final class ChildProcess implements AutoCloseable {
         return startUnder(List.of(), directory, environment, args);
     }
 
-    /** @param launcher the words of a program that runs the command */
+    /** Starts a command through a launcher: the words of a program that runs it. */
     public static ChildProcess startUnder(
             List<String> launcher, Path directory, Map<String, String> environment, String... args) {
         return start(directory, command(launcher, TestJvm.program(), environment, args));
