@@ -73,18 +73,17 @@ class RivalGroupTest {
         assertThat(cluster.read("d")).contains(number(6));
     }
 
+    /** It is alone in its group, so only the rival gives it a reason to wait. */
     @Test
     void member_thatLeavesItsGroupBesideARival_formsNoneDuringAShortCut() {
-        ConsensusTestCluster cluster = pair();
+        ConsensusTestCluster cluster = new ConsensusTestCluster(new VoterPlan(3, false), LogLimits.DEFAULT, "a");
         cluster.write("a", number(0));
-        String leaver = cluster.leaderId();
-        hear(cluster.member(leaver), "y", RIVAL, "x");
-        cluster.failApply(leaver);
+        hear(cluster.member("a"), "y", RIVAL, "x");
 
-        cluster.cut = (from, to) -> true;
+        cluster.failApply("a");
         cluster.pass(Duration.ofSeconds(1));
 
-        assertThat(cluster.group(leaver)).isEmpty();
+        assertThat(cluster.group("a")).isEmpty();
     }
 
     @Test
