@@ -13,6 +13,7 @@ import java.util.Optional;
  */
 public record FencingToken(long value) implements Comparable<FencingToken> {
     private static final int SECOND_BITS = 20;
+    private static final int MILLISECOND_BITS = 10;
 
     /** The greatest value that JSON and JavaScript keep exact. */
     public static final long MAX = (1L << 53) - 1;
@@ -29,6 +30,14 @@ public record FencingToken(long value) implements Comparable<FencingToken> {
     /** The base for a shard without history. The shard's first grant gets a higher token. */
     public static FencingToken baseAt(long wallMillis) {
         return new FencingToken(Math.max(0, wallMillis / 1000) << SECOND_BITS);
+    }
+
+    /**
+     * The base plus 1,024 for each millisecond since that second began. This is above the tokens of a
+     * shard that started earlier in the same second.
+     */
+    public static FencingToken atMillisecond(long wallMillis) {
+        return new FencingToken(baseAt(wallMillis).value + (Math.max(0, wallMillis % 1000) << MILLISECOND_BITS));
     }
 
     /** The token with this value, or empty if the value is out of range. */

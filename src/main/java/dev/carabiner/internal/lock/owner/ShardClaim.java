@@ -323,7 +323,8 @@ final class ShardClaim {
             later(this::readRing);
             return;
         }
-        ShardState next = Ownership.claim(found, services.memberId(), !services.isStrict(), services.now());
+        ShardState next = Ownership.claim(
+                found, services.memberId(), !services.isStrict(), services.coldStartGrace(), services.now());
         new Commit(services, register, bytes, next)
                 .run()
                 .otherwise(Optional.empty())

@@ -33,9 +33,13 @@ public final class Ownership {
      * @param found what the register holds; empty if it was never written
      * @param raiseTokens whether tokens start at least at the base for the present time; required where
      *     a register can roll back to an older value
+     * @param grace as in {@link #begin}. Without one, a restarted cluster may grant in the second in
+     *     which the former one began, so the milliseconds count too
      */
-    public static ShardState claim(Optional<ShardState> found, String owner, boolean raiseTokens, ClockReading now) {
-        FencingToken base = FencingToken.baseAt(now.wallMillis());
+    public static ShardState claim(
+            Optional<ShardState> found, String owner, boolean raiseTokens, Duration grace, ClockReading now) {
+        FencingToken base =
+                grace.isZero() ? FencingToken.atMillisecond(now.wallMillis()) : FencingToken.baseAt(now.wallMillis());
         if (found.isEmpty()) {
             return new ShardState(Math.max(1, base.value()), Optional.of(owner), "", base, Map.of(), Map.of());
         }

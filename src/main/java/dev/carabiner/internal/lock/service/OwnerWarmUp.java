@@ -50,7 +50,8 @@ final class OwnerWarmUp {
     private long attempts;
 
     private OwnerWarmUp(Optional<ShardState> found) {
-        ShardState claimed = Ownership.claim(found, NAME, false, NOW).withCommitId(NAME);
+        ShardState claimed =
+                Ownership.claim(found, NAME, false, Duration.ZERO, NOW).withCommitId(NAME);
         this.stored = StoredShard.snapshot(claimed, Format.NEWEST);
         this.soft = Ownership.begin(
                 found,

@@ -63,6 +63,19 @@ final class ShardLaneTest {
     }
 
     @Test
+    void claim_restartWithoutGraceInTheSameSecond_grantsAHigherToken() {
+        assertThat(firstTokenOfAClusterThatStartsAfter(300)).isGreaterThan(firstTokenOfAClusterThatStartsAfter(0));
+    }
+
+    private static FencingToken firstTokenOfAClusterThatStartsAfter(int millis) {
+        LockTestCluster cluster = LockTestCluster.of("m1");
+        cluster.time.passMillis(millis);
+        cluster.ring(1, List.of("m1"), List.of());
+        cluster.time.passMillis(100);
+        return cluster.hold("m1", "a").token();
+    }
+
+    @Test
     void batch_appliedButFailed_isAnsweredAsGrantedAndNeverTwice() {
         LockTestCluster cluster = LockTestCluster.served();
         cluster.register.write(Mishap.FAILS_AFTER);

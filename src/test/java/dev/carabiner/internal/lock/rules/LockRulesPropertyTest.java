@@ -59,7 +59,8 @@ final class LockRulesPropertyTest {
             this.random = new Random(seed);
             this.rules = new LockRules(limits);
             this.nanos = Long.MAX_VALUE - random.nextInt(60) * 1_000_000_000L;
-            this.state = Ownership.claim(Optional.empty(), "m1", false, now()).withCommitId("1");
+            this.state = Ownership.claim(Optional.empty(), "m1", false, ShardBench.GRACE, now())
+                    .withCommitId("1");
             this.soft = Ownership.begin(
                     Optional.empty(),
                     state,
@@ -111,7 +112,8 @@ final class LockRulesPropertyTest {
 
         private void claim(Optional<ShardState> found, Optional<SoftTransfer> transfer) {
             owners++;
-            state = Ownership.claim(found, "m" + owners, false, now()).withCommitId("claim " + owners);
+            state = Ownership.claim(found, "m" + owners, false, ShardBench.GRACE, now())
+                    .withCommitId("claim " + owners);
             state.verify();
             Set<String> coordinators = random.nextBoolean() ? Set.copyOf(COORDINATORS) : Set.of("d");
             soft = Ownership.begin(

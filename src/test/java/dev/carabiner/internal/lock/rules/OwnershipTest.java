@@ -388,7 +388,7 @@ final class OwnershipTest {
         LockStep over = cold.after(grace).step();
         assertThat(over.changed()).isTrue();
         ClockReading later = cold.now();
-        ShardState claimed = Ownership.claim(Optional.of(over.next()), "m2", false, later);
+        ShardState claimed = Ownership.claim(Optional.of(over.next()), "m2", false, ShardBench.GRACE, later);
         SoftState next = Ownership.begin(
                 Optional.of(over.next()),
                 claimed,
@@ -405,7 +405,7 @@ final class OwnershipTest {
         Duration grace = Duration.ofSeconds(30);
         ClockReading start = new ClockReading(0, ShardBench.WALL);
         ShardState created =
-                Ownership.claim(Optional.empty(), "m1", false, start).withCommitId("m1:1");
+                Ownership.claim(Optional.empty(), "m1", false, grace, start).withCommitId("m1:1");
         SoftState first = Ownership.begin(
                 Optional.empty(),
                 created,
@@ -417,7 +417,7 @@ final class OwnershipTest {
         ClockReading later = new ClockReading(5_000_000_000L, ShardBench.WALL + 5_000);
         ShardState left = Ownership.handOver(created, first, later).withCommitId("m1:2");
         ShardState claimed =
-                Ownership.claim(Optional.of(left), "m2", false, later).withCommitId("m2:1");
+                Ownership.claim(Optional.of(left), "m2", false, grace, later).withCommitId("m2:1");
         SoftState second = Ownership.begin(
                 Optional.of(left),
                 claimed,
@@ -469,9 +469,22 @@ final class OwnershipTest {
 
     @Test
     void claim_newRegister_startsTokensAtTheSecondsSince1970() {
-        ShardState created = Ownership.claim(Optional.empty(), "m1", false, new ClockReading(0, ShardBench.WALL));
+        ClockReading now = new ClockReading(0, ShardBench.WALL + 300);
+        ShardState created = Ownership.claim(Optional.empty(), "m1", false, ShardBench.GRACE, now);
         assertThat(created.lastToken().value()).isEqualTo((ShardBench.WALL / 1000) << 20);
         assertThat(created.epoch()).isEqualTo(EPOCH);
+    }
+
+    @Test
+    void claim_newRegisterWithoutGrace_leavesRoomForAThousandGrantsEachMillisecond() {
+        FencingToken before = FencingToken.NONE;
+        for (long wall = ShardBench.WALL; wall <= ShardBench.WALL + 1_000; wall++) {
+            ShardState created =
+                    Ownership.claim(Optional.empty(), "m1", true, Duration.ZERO, new ClockReading(0, wall));
+            assertThat(created.lastToken().value()).isGreaterThan(before.value() + 1_000);
+            assertThat(created.epoch()).isEqualTo(created.lastToken().value());
+            before = created.lastToken();
+        }
     }
 
     @Test
@@ -480,7 +493,7 @@ final class OwnershipTest {
         ClockReading past = new ClockReading(0, 0);
         ClockReading future = new ClockReading(0, ShardBench.WALL * 2);
         for (ClockReading now : java.util.List.of(past, future)) {
-            ShardState claimed = Ownership.claim(Optional.of(bench.state()), "m2", false, now);
+            ShardState claimed = Ownership.claim(Optional.of(bench.state()), "m2", false, ShardBench.GRACE, now);
             assertThat(claimed.lastToken()).isEqualTo(bench.token(1));
             assertThat(claimed.epoch()).isEqualTo(EPOCH + 1);
         }
@@ -490,12 +503,13 @@ final class OwnershipTest {
     void claim_registerThatMayRollBack_raisesTokensToTheBase() {
         bench.say(tryFor(exclusive("a")));
         ClockReading later = new ClockReading(0, ShardBench.WALL + 10_000);
-        assertThat(Ownership.claim(Optional.of(bench.state()), "m2", true, later)
+        assertThat(Ownership.claim(Optional.of(bench.state()), "m2", true, ShardBench.GRACE, later)
                         .lastToken())
                 .as("but not to the base itself, which would start a grace at the next claim")
                 .isEqualTo(FencingToken.baseAt(ShardBench.WALL + 10_000).next());
         ClockReading past = new ClockReading(0, 0);
-        assertThat(Ownership.claim(Optional.of(bench.state()), "m2", true, past).lastToken())
+        assertThat(Ownership.claim(Optional.of(bench.state()), "m2", true, ShardBench.GRACE, past)
+                        .lastToken())
                 .isEqualTo(bench.token(1));
     }
 

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 final class ShardBench {
     static final long WALL = 1_800_000_000_000L;
     static final FencingToken BASE = FencingToken.baseAt(WALL);
+    static final Duration GRACE = Duration.ofSeconds(1);
 
     /** The epoch of the first owner. */
     static final long EPOCH = BASE.value();
@@ -46,7 +47,8 @@ final class ShardBench {
     /** Creates an owner that has just created the register. */
     static ShardBench cold(LockLimits limits, Duration grace, Set<String> coordinators) {
         ClockReading now = new ClockReading(Long.MAX_VALUE - 2_000_000_000L, WALL);
-        ShardState claimed = Ownership.claim(Optional.empty(), "m1", false, now).withCommitId("m1:1");
+        ShardState claimed =
+                Ownership.claim(Optional.empty(), "m1", false, grace, now).withCommitId("m1:1");
         SoftState soft = Ownership.begin(
                 Optional.empty(), claimed, Optional.empty(), TestLimits.reclaimsOf(coordinators), grace, memory(), now);
         return new ShardBench(limits, claimed, soft, now.nanos());
@@ -64,7 +66,8 @@ final class ShardBench {
     /** The register is lost, and another member creates it again at this time. */
     ShardBench loseRegisterAt(long wallMillis) {
         ClockReading now = new ClockReading(nanos, wallMillis);
-        ShardState claimed = Ownership.claim(Optional.empty(), "m9", false, now).withCommitId("m9:1");
+        ShardState claimed = Ownership.claim(Optional.empty(), "m9", false, Duration.ZERO, now)
+                .withCommitId("m9:1");
         SoftState begun = Ownership.begin(
                 Optional.empty(),
                 claimed,
@@ -80,7 +83,7 @@ final class ShardBench {
     ShardBench beginAnew(Duration grace) {
         Optional<ShardState> found =
                 Optional.of(state.raisedTo(state.lastToken().nextBase(), true));
-        ShardState claimed = Ownership.claim(found, "m2", false, now()).withCommitId("m2:1");
+        ShardState claimed = Ownership.claim(found, "m2", false, grace, now()).withCommitId("m2:1");
         SoftState begun = Ownership.begin(
                 found, claimed, Optional.empty(), TestLimits.reclaimsOf(Set.of()), grace, memory(), now());
         return new ShardBench(limits, claimed, begun, nanos);
@@ -107,7 +110,8 @@ final class ShardBench {
     private ShardBench claim(
             Optional<ShardState> found, Optional<SoftTransfer> transfer, String owner, String... coordinators) {
         ClockReading there = new ClockReading(nanos + 77_000_000_000_000L, WALL);
-        ShardState claimed = Ownership.claim(found, owner, false, there).withCommitId(owner + ":1");
+        ShardState claimed =
+                Ownership.claim(found, owner, false, Duration.ZERO, there).withCommitId(owner + ":1");
         claimed.verify();
         SoftState begun = Ownership.begin(
                 found, claimed, transfer, TestLimits.reclaimsOf(Set.of(coordinators)), Duration.ZERO, memory(), there);
