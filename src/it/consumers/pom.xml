@@ -17,10 +17,10 @@
     <module>launcher</module>
     <module>service-file</module>
     <module>member</module>
-    <module>released</module>
     <module>vertx-4-5</module>
     <module>vertx-5-0</module>
     <module>vertx-5-1</module>
+    <module>vertx-5-1-core-5-2</module>
     <module>modular</module>
     <module>own-mapper</module>
     <module>spring</module>

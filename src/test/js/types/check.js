@@ -72,10 +72,10 @@ try {
     .map(([, name]) => `${name.toLowerCase()}: true`);
   const allCodes = add('codes.ts', `export const all: Record<import('carabiner-client').ErrorCode, true> = { ${codes} };`);
 
-  assertCompiles([...samples, allCodes, ...['samples.d.ts', 'released.ts', 'right.ts', 'wrong.ts'].map(copy)],
+  assertCompiles([...samples, allCodes, ...['samples.d.ts', 'es2020.ts', 'right.ts', 'wrong.ts'].map(copy)],
     { target: 'es2022', lib: ['es2022', 'dom', 'esnext.disposable'] });
   // A project that knows nothing of `await using`, and tells a missing option from an undefined one.
-  assertCompiles([copy('released.ts')], { target: 'es2020', lib: ['es2020', 'dom'], exactOptionalPropertyTypes: true });
+  assertCompiles([copy('es2020.ts')], { target: 'es2020', lib: ['es2020', 'dom'], exactOptionalPropertyTypes: true });
 } finally {
   rmSync(project, { recursive: true });
 }

@@ -4,7 +4,6 @@ import dev.carabiner.build.StartTimeout;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.internal.cli.Main;
 import dev.carabiner.internal.cli.process.ExactCommand;
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.BindException;
@@ -21,8 +20,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Runs a command in a process of its own, and kills it when the test is over. */
 public final class ChildProcess implements AutoCloseable {
@@ -64,24 +61,6 @@ public final class ChildProcess implements AutoCloseable {
     public static ChildProcess startUnder(
             List<String> launcher, Path directory, Map<String, String> environment, String... args) {
         return start(directory, command(launcher, TestJvm.program(), environment, args));
-    }
-
-    /** Starts a command of another release, with the Vert.x that it had and the other libraries of this one. */
-    public static ChildProcess startRelease(Path jar, Path directory, Map<String, String> environment, String... args) {
-        List<String> older =
-                jar.equals(ReleasedJar.SNAPSHOT_49E6137.path()) ? ConsumerProcess.libraries("vertx-5-1") : List.of();
-        String ours = Stream.concat(
-                        older.stream().filter(library -> Path.of(library)
-                                .getFileName()
-                                .toString()
-                                .startsWith("vertx-")),
-                        Stream.of(System.getProperty("java.class.path")))
-                .collect(Collectors.joining(File.pathSeparator));
-        String theirs = Stream.concat(
-                        Stream.of(jar.toString()),
-                        Stream.of(ours.split(File.pathSeparator)).filter(entry -> !Files.isDirectory(Path.of(entry))))
-                .collect(Collectors.joining(File.pathSeparator));
-        return start(directory, command(List.of(), theirs, environment, args));
     }
 
     /** Starts a jar with {@code java -jar}. */

@@ -121,18 +121,18 @@ final class ConsumersIT {
 
     /** Also shows that members on both lines of Vert.x share a cluster. */
     @Test
-    void applications_onVertx51OrWithTheReleasedDependencies_lock() throws Exception {
+    void applications_onVertx51WithEitherCore_lock() throws Exception {
         assertThat(String.join(" ", ConsumerProcess.libraries("vertx-5-1"))).doesNotContain("5.2.3");
-        assertThat(String.join(" ", ConsumerProcess.libraries("released")))
+        assertThat(String.join(" ", ConsumerProcess.libraries("vertx-5-1-core-5-2")))
                 .contains("vertx-hazelcast-5.1.6", "vertx-core-5.2.3");
 
         try (ConsumerProcess member =
                 ConsumerProcess.start(logs, List.of("vertx-5-1"), joining(firstPort), "app.Member")) {
             String url = member.await(Pattern.compile("serves (\\S+)")).group(1);
             try (ConsumerProcess client = ConsumerProcess.start(logs, List.of("client"), Map.of(), "app.Job", url);
-                    ConsumerProcess released = dropIn(TestCluster.freePorts(1).remove(), "released")) {
+                    ConsumerProcess mixed = dropIn(TestCluster.freePorts(1).remove(), "vertx-5-1-core-5-2")) {
                 client.await(Pattern.compile("works with token \\d+"));
-                released.await(WORKED);
+                mixed.await(WORKED);
             }
         }
     }

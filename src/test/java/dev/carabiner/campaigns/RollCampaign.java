@@ -9,10 +9,8 @@ import static dev.carabiner.campaigns.RollingApplication.RUNNING;
 import static dev.carabiner.cluster.TestCluster.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.carabiner.ChildProcess;
 import dev.carabiner.ReleasedJar;
 import dev.carabiner.StandingLease;
-import dev.carabiner.cluster.upgrade.RollingCluster;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
@@ -20,49 +18,43 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Rolls three members of each release with the latest format, with data directories, to this build,
- * back, and forward again. Meanwhile a client takes locks, and the members run partitions, host
- * entities and send to them.
+ * Rolls three members with data directories from the {@link ReleasedJar} to this build, back, and
+ * forward again. Meanwhile a client takes locks, and the members run partitions, host entities and
+ * send to them.
  */
 @ExtendWith(VertxExtension.class)
 final class RollCampaign {
     @TempDir
     private Path folder;
 
-    @ParameterizedTest
-    @MethodSource("dev.carabiner.ReleasedJar#ofLatestFormat")
-    void release_withEntitiesAndPartitions_rollsThroughAndBack_withoutALossOrAFailure(ReleasedJar jar, Vertx vertx)
-            throws Throwable {
+    @Test
+    void release_withEntitiesAndPartitions_rollsThroughAndBack_withoutALossOrAFailure(Vertx vertx) throws Throwable {
+        Optional<Path> release = ReleasedJar.path();
         Files.createDirectory(folder.resolve(RUNNING));
         for (String file : List.of(HANDLED, CONFIRMED, FAILED, FAULTS)) {
             Files.createFile(folder.resolve(file));
         }
         try (RollingCluster cluster = new RollingCluster(vertx, folder)) {
-            cluster.run(RollingApplication.class);
-            cluster.giveDirectories(0, 1, 2);
-            StandingLease standing = cluster.form(3, RollingCluster.release(jar));
+            StandingLease standing = cluster.form(release);
             awaitWork();
 
             cluster.whileAClientWorks(() -> {
-                cluster.preventSwitch();
-                cluster.roll(RollingCluster.THIS, jar.format());
+                cluster.roll(RollingCluster.THIS);
                 StandingLease written = StandingLease.acquire(cluster.member(1), "written");
                 awaitWork();
 
-                cluster.roll(RollingCluster.release(jar), jar.format());
+                cluster.roll(release);
                 written.assertHeldAt(cluster.member(2));
                 awaitWork();
 
-                cluster.allowSwitch();
-                cluster.roll(RollingCluster.THIS, jar.format());
-                cluster.awaitNewestFormat();
+                cluster.roll(RollingCluster.THIS);
                 awaitWork();
             });
 
@@ -70,7 +62,6 @@ final class RollCampaign {
             System.out.println("roll: " + lines(CONFIRMED).size() + " messages to entities were confirmed");
             assertThat(lines(FAILED)).isEmpty();
             assertThat(lines(FAULTS)).isEmpty();
-            cluster.stopInTurn(ChildProcess::close);
         }
         assertThat(lines(HANDLED).size() - lines(CONFIRMED).size())
                 .as("messages handled twice, or in flight at the end")

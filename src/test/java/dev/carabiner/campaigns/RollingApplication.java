@@ -22,8 +22,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 
 /**
- * A member of {@link RollCampaign}, with the API of 0.2.0 alone. It runs partitions, hosts entities
- * and sends to them until SIGTERM. Files in a shared folder record what happened.
+ * A member of {@link RollCampaign}, with only the API that both releases have. It runs partitions,
+ * hosts entities and sends to them until SIGTERM. Files in a shared folder record what happened.
  */
 final class RollingApplication {
     static final int PARTITIONS = 12;

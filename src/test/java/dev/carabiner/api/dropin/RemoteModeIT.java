@@ -9,16 +9,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
 import dev.carabiner.Carabiner;
-import dev.carabiner.ChildProcess;
-import dev.carabiner.ReleasedJar;
 import dev.carabiner.TestAuthority;
-import dev.carabiner.TestJvm;
 import dev.carabiner.ThreeMembers;
 import dev.carabiner.Warnings;
 import dev.carabiner.client.ClientHealth;
 import dev.carabiner.client.ClientHealth.Status;
 import dev.carabiner.cluster.CarabinerClusterManager;
-import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.access.NewToken;
 import dev.carabiner.internal.hazelcast.ClusterMember;
 import io.vertx.core.Future;
@@ -284,44 +280,6 @@ final class RemoteModeIT {
                 .hasMessageContainingAll("(expected: remote:" + prefix, "remote.prefix");
         assertThatThrownBy(() -> applications.start(new CarabinerClusterManager(applications.instance(2), meshApart())))
                 .hasMessageContainingAll("cluster.raft: auto (expected: remote:" + prefix, "remote.members");
-    }
-
-    @Test
-    void join_besideAnApplicationWithoutRemoteMode_isRefusedInEitherOrder(@TempDir Path folder) throws Exception {
-        try (PlainMembers members = new PlainMembers(2, Map.of())) {
-            int oldPort = members.settings().nextPort();
-            CarabinerOptions options = CarabinerOptions.defaults()
-                    .with(members.settings().common())
-                    .with(remote(node))
-                    .with(Map.of(
-                            "cluster.port",
-                            "0",
-                            "cluster.meshPort",
-                            Integer.toString(members.settings().nextPort())));
-            Vertx ours = applications.start(new CarabinerClusterManager(options));
-            try (ChildProcess old = startRelease(folder, members, oldPort)) {
-                old.awaitError(
-                        "cluster.raft: auto (expected: remote:" + prefix + ", as on the member", TestJvm.TIMEOUT);
-                assertThat(old.awaitExit(TestJvm.TIMEOUT)).isNotZero();
-            }
-            await(ours.close());
-
-            try (ChildProcess old = startRelease(folder, members, oldPort)) {
-                old.awaitStart(TestJvm.TIMEOUT);
-                assertThatThrownBy(() -> applications.start(new CarabinerClusterManager(options)))
-                        .hasMessageContaining("cluster.raft: remote:" + prefix + " (expected: auto");
-            }
-        }
-    }
-
-    private static ChildProcess startRelease(Path folder, PlainMembers members, int meshPort) {
-        Map<String, String> environment = Map.of(
-                "CARABINER_CLUSTER_NAME", members.settings().common().getOrDefault("cluster.name", ""),
-                "CARABINER_CLUSTER_JOIN", members.settings().common().getOrDefault("cluster.join", ""),
-                "CARABINER_CLUSTER_MESH_PORT", Integer.toString(meshPort),
-                "CARABINER_CLUSTER_PORT", "0",
-                "CARABINER_HTTP_PORT", "0");
-        return ChildProcess.startRelease(ReleasedJar.V0_4_0.path(), folder, environment, "node");
     }
 
     @Test

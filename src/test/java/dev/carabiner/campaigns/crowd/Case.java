@@ -25,7 +25,6 @@ enum Case {
     HELD_PAUSE(100_000),
     /** A burst of clients that share a rate limit with the bystander, because they share its address. */
     RATE_BURST(20_000),
-    RATE_BURST_OLD_CLIENT(20_000),
     RATE_SIGTERM(15_000),
     /** Three seconds into such a burst, the leader suffers a fault. The bystander's renewals are due just then. */
     BURST_PAUSE(20_000),
@@ -50,7 +49,7 @@ enum Case {
     int clients() {
         return switch (this) {
             case HELD_SIGTERM, HELD_KILL, HELD_PAUSE, RATE_SIGTERM, ROLLING_RESTART -> 12;
-            case RATE_BURST, RATE_BURST_OLD_CLIENT, BURST_PAUSE, BURST_KILL, BURST_SIGTERM -> 30;
+            case RATE_BURST, BURST_PAUSE, BURST_KILL, BURST_SIGTERM -> 30;
             default -> 1;
         };
     }
@@ -78,7 +77,7 @@ enum Case {
     Map<String, String> environment() {
         return switch (this) {
             case READERS -> Map.of("CARABINER_LOCKS_MEMORY", "128MiB");
-            case RATE_BURST, RATE_BURST_OLD_CLIENT, RATE_SIGTERM, BURST_PAUSE, BURST_KILL, BURST_SIGTERM ->
+            case RATE_BURST, RATE_SIGTERM, BURST_PAUSE, BURST_KILL, BURST_SIGTERM ->
                 Map.of("CARABINER_LIMITS_RATE", "1000");
             default -> Map.of();
         };

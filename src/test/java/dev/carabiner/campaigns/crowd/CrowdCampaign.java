@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.carabiner.ChildProcess;
 import dev.carabiner.Platform;
 import dev.carabiner.ReleasedJar;
-import dev.carabiner.internal.base.binary.Format;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,17 +28,17 @@ import org.junit.jupiter.api.io.TempDir;
  *   <li>{@code .cases=BURST,HELD_KILL}: names of {@link Case} (all)
  *   <li>{@code .rounds=N} (3)
  *   <li>{@code .jar=PATH}: the product ({@code target/carabiner.jar})
- *   <li>{@code .baseline=PATH}: the product that sets the bystander's limit in a burst with a fault,
- *       and that processor time is compared with (the latest release)
  *   <li>{@code .jvm=FLAGS}: further flags for all processes
  *   <li>{@code .scale=0.05}: shrinks loads and rests, to try the campaign itself
  * </ul>
+ *
+ * <p>The baseline is the {@link ReleasedJar}. It sets the bystander's limit in a burst with a fault, and
+ * processor time is compared with it.
  */
 final class CrowdCampaign {
     private static final Path FOLDER = Path.of("target", "crowd");
     private static final Path JAR = Path.of(Setup.property("jar", "target/carabiner.jar"));
-    private static final Path BASELINE = Path.of(Setup.property(
-            "baseline", ReleasedJar.latestOf(Format.NEWEST).path().toString()));
+    private static final Path BASELINE = ReleasedJar.path().orElse(JAR);
     private static final int ROUNDS = Integer.parseInt(Setup.property("rounds", "3"));
 
     /** The bystander may wait twice as long as with the baseline: above the noise, and below a threefold regression. */

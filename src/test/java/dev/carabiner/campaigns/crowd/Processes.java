@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.jar.JarFile;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -49,11 +48,7 @@ final class Processes implements AutoCloseable {
         for (int i = 0; i < 3; i++) {
             startMember(i);
         }
-        Path jar = setup.load() == Case.RATE_BURST_OLD_CLIENT ? Setup.FORMAT_4 : setup.jar();
-        launch(
-                "crowd",
-                jar,
-                List.of("-Xmx2g", Crowd.class.getName(), setup.load().name(), String.valueOf(setup.size())));
+        launch("crowd", List.of("-Xmx2g", Crowd.class.getName(), setup.load().name(), String.valueOf(setup.size())));
         for (int i = 0; i < 3; i++) {
             member(i).awaitStart(TIMEOUT);
         }
@@ -72,11 +67,11 @@ final class Processes implements AutoCloseable {
                 ports.get(i).toString(),
                 "--port",
                 ports.get(3 + i).toString()));
-        launch("n" + i, setup.jar(), words);
+        launch("n" + i, words);
     }
 
     void startBystander() throws IOException {
-        launch("bystander", setup.jar(), List.of("-Xmx256m", Bystander.class.getName()));
+        launch("bystander", List.of("-Xmx256m", Bystander.class.getName()));
     }
 
     /** Returns the processes by name, without those that were ended on purpose. */
@@ -181,11 +176,11 @@ final class Processes implements AutoCloseable {
                 .orElseGet(JsonObject::new);
     }
 
-    private void launch(String name, Path jar, List<String> words) throws IOException {
+    private void launch(String name, List<String> words) throws IOException {
         Path folder = Files.createDirectories(setup.logs().resolve(name));
         List<String> command = TestJvm.java();
         command.removeAll(TestJvm.tuning());
-        command.addAll(List.of("-XX:+ExitOnOutOfMemoryError", "-cp", classPath(jar)));
+        command.addAll(List.of("-XX:+ExitOnOutOfMemoryError", "-cp", classPath()));
         command.addAll(setup.load().compilerFlags());
         command.addAll(Setup.words("jvm", " "));
         command.addAll(words);
@@ -202,19 +197,8 @@ final class Processes implements AutoCloseable {
         running.put(name, ChildProcess.start(folder, builder));
     }
 
-    /** A recorded release has no libraries, and gets those of the tests. */
-    private static String classPath(Path jar) throws IOException {
-        List<Path> entries = new ArrayList<>(List.of(jar, Path.of("target", "test-classes")));
-        try (JarFile contents = new JarFile(jar.toFile())) {
-            if (contents.getEntry("io/vertx/core/Vertx.class") == null) {
-                Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-                        .map(Path::of)
-                        .filter(entry -> !entry.toAbsolutePath()
-                                .startsWith(Path.of("target").toAbsolutePath()))
-                        .forEach(entries::add);
-            }
-        }
-        return entries.stream()
+    private String classPath() {
+        return Stream.of(setup.jar(), Path.of("target", "test-classes"))
                 .map(entry -> entry.toAbsolutePath().toString())
                 .collect(Collectors.joining(File.pathSeparator));
     }

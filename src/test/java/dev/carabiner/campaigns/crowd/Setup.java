@@ -1,6 +1,5 @@
 package dev.carabiner.campaigns.crowd;
 
-import dev.carabiner.ReleasedJar;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -14,7 +13,6 @@ import java.util.stream.Stream;
  * @param directories where the members get their data directories
  */
 record Setup(Case load, Path jar, Path logs, Path directories) {
-    static final Path FORMAT_4 = ReleasedJar.SNAPSHOT_30CE912.path();
     private static final double SCALE = Double.parseDouble(property("scale", "1"));
 
     static String property(String name, String otherwise) {

@@ -1,6 +1,5 @@
 package dev.carabiner.campaigns.live;
 
-import dev.carabiner.ReleasedJar;
 import dev.carabiner.TestJvm;
 import dev.carabiner.campaigns.live.PodEvent.Kind;
 import java.io.IOException;
@@ -87,18 +86,10 @@ final class Deployment implements AutoCloseable {
 
     /** Brings DNS up to date, and starts a pod in each of these namespaces. */
     void start(List<Integer> namespaces) throws IOException {
-        start(namespaces, TestJvm.program());
-    }
-
-    void start(List<Integer> namespaces, ReleasedJar release) throws IOException {
-        start(namespaces, release.path() + ":" + TestJvm.program());
-    }
-
-    private void start(List<Integer> namespaces, String classPath) throws IOException {
         template.publish(Stream.concat(
                 pods().stream().map(Pod::host), namespaces.stream().map(network::host)));
         for (int number : namespaces) {
-            started.add(template.start(network, number, classPath));
+            started.add(template.start(network, number, TestJvm.program()));
         }
     }
 

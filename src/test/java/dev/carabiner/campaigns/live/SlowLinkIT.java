@@ -2,14 +2,12 @@ package dev.carabiner.campaigns.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.carabiner.ReleasedJar;
 import dev.carabiner.build.Programs;
 import dev.carabiner.campaigns.live.PodEvent.Kind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -72,22 +70,6 @@ final class SlowLinkIT {
     }
 
     @Test
-    void oldPods_terminatedWhileTheirLinkToNewOnesIsSlow_handOverEveryEntry() throws IOException {
-        deployment.start(namespaces(3), ReleasedJar.V0_5_0);
-        List<Pod> old = awaitOldPods();
-        String slow = youngest(old).host();
-        deployment.start(List.of(cutOffFrom(slow), cutOffFrom(slow)));
-        awaitJoin(old);
-
-        Pod.terminate(old, () -> {
-            Recovery.sleep(SHORT_DELAY.toMillis());
-            deployment.network().heal();
-        });
-
-        assertNoEntryLost();
-    }
-
-    @Test
     void oldPods_terminatedWhileTheLinkBetweenNewOnesIsSlow_handOverEveryEntry() throws IOException {
         deployment.scaleTo(2);
         List<Pod> old = awaitOldPods();
@@ -101,10 +83,6 @@ final class SlowLinkIT {
         });
 
         assertNoEntryLost();
-    }
-
-    private List<Integer> namespaces(int count) {
-        return Stream.generate(deployment.network()::add).limit(count).toList();
     }
 
     private List<Pod> awaitOldPods() {

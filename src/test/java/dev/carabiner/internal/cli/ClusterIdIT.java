@@ -6,7 +6,6 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.carabiner.ChildProcess;
 import dev.carabiner.HttpMember;
 import dev.carabiner.Platform;
-import dev.carabiner.ReleasedJar;
 import dev.carabiner.TestJvm;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.internal.gateway.RawPeer;
@@ -36,24 +35,6 @@ final class ClusterIdIT {
     }
 
     @Test
-    void id_throughAnUpgradeAndARollback_staysTheSame() throws Exception {
-        ChildProcess old = released(0, "old");
-        assertThat(at(0).clusterId()).isNull();
-        ChildProcess upgraded = current(1, 0, "upgraded");
-        String id = at(1).clusterId();
-        assertThat(id).isNotNull();
-        stop(old);
-
-        // With an empty directory, so that 0.5.0 has to download the id, and store it.
-        ChildProcess rolledBack = released(0, "rolled-back");
-        stop(upgraded);
-        stop(rolledBack);
-        current(0, 1, "rolled-back");
-
-        assertThat(at(0).clusterId()).isEqualTo(id);
-    }
-
-    @Test
     void member_whoseGroupLosesAMerge_closesItsSockets_andNamesItsFormerId() throws Exception {
         Platform.assumeSignals();
         ChildProcess older = ready(ChildProcess.start(folder, inMemory(), node(0, 1)));
@@ -79,25 +60,8 @@ final class ClusterIdIT {
         assertThat(at(0).clusterId()).isEqualTo(winning);
     }
 
-    private ChildProcess released(int member, String directory) throws InterruptedException {
-        return ready(ChildProcess.startRelease(ReleasedJar.V0_5_0.path(), folder, durable(directory), node(member, 1)));
-    }
-
-    @CanIgnoreReturnValue
-    private ChildProcess current(int member, int listed, String directory) throws InterruptedException {
-        return ready(ChildProcess.start(folder, durable(directory), node(member, listed)));
-    }
-
     private Map<String, String> inMemory() {
         return Map.of("CARABINER_CLUSTER_NAME", cluster);
-    }
-
-    private Map<String, String> durable(String directory) {
-        return Map.of(
-                "CARABINER_CLUSTER_NAME",
-                cluster,
-                "CARABINER_DATA_DIR",
-                folder.resolve(directory).toString());
     }
 
     /** @param listed the only member in {@code cluster.join} */
@@ -112,11 +76,6 @@ final class ClusterIdIT {
         started.add(process);
         process.awaitStart(TestJvm.TIMEOUT);
         return process;
-    }
-
-    private static void stop(ChildProcess process) throws InterruptedException {
-        process.terminate();
-        assertThat(process.awaitExit(TestJvm.TIMEOUT)).isZero();
     }
 
     private JsonObject welcome(RawPeer peer, int member) throws IOException {

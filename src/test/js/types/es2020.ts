@@ -1,4 +1,4 @@
-// Right programs that compile against the types of earlier releases. They must keep compiling.
+// Right programs that must also compile for ES2020, which has no `await using`.
 
 import { CarabinerError, connect } from 'carabiner-client';
 import type { ClientOptions, Lease, LockOptions, Locks, SemaphoreOptions } from 'carabiner-client';

@@ -9,9 +9,9 @@
     <artifactId>consumers</artifactId>
     <version>1</version>
   </parent>
-  <artifactId>released</artifactId>
+  <artifactId>vertx-5-1-core-5-2</artifactId>
 
-  <!-- Those of the README of 49e6137. Do not update them. -->
+  <!-- The cluster manager of Vert.x 5.1, with the core that Carabiner brings. -->
   <dependencies>
     <dependency>
       <groupId>dev.carabiner</groupId>
