@@ -1,5 +1,8 @@
 package dev.carabiner.released;
 
+import static dev.carabiner.released.StoredState.counter;
+import static dev.carabiner.released.StoredState.leases;
+import static dev.carabiner.released.StoredState.lock;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,15 +13,10 @@ import dev.carabiner.internal.consensus.journal.JournalNoise;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -227,41 +225,5 @@ class StoredJournalIT {
                 .with(Map.of("cluster.name", "stored", "locks.shards", "4", "data.dir", directory.toString()))
                 .with(Map.of("cluster.port", "0", "cluster.meshPort", "0", "http.port", "0"));
         return Carabiner.join(new VertxOptions(), options).await(60, SECONDS);
-    }
-
-    private static long counter(Carabiner member, String name) throws Exception {
-        return member.vertx()
-                .sharedData()
-                .getCounter(name)
-                .compose(counter -> counter.get())
-                .await(60, SECONDS);
-    }
-
-    private static JsonObject lock(Carabiner member, String name) throws Exception {
-        HttpRequest request = HttpRequest.newBuilder(URI.create(member.http() + "/v1/locks/" + name))
-                .timeout(Duration.ofSeconds(60))
-                .build();
-        HttpResponse<String> response = HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
-        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
-        return new JsonObject(response.body());
-    }
-
-    private static List<String> leases(Carabiner member, String name) throws Exception {
-        JsonObject lock = lock(member, name);
-        List<String> leases = new ArrayList<>();
-        for (Object each : lock.getJsonArray("holders")) {
-            JsonObject lease = (JsonObject) each;
-            leases.add("%s %s %s %s/%s %s %s %s"
-                    .formatted(
-                            lock.getValue("mode"),
-                            lease.getValue("leaseId"),
-                            lease.getValue("token"),
-                            lease.getValue("permits"),
-                            lock.getValue("limit"),
-                            lease.getValue("ttl"),
-                            lease.getValue("holder"),
-                            lease.getValue("metadata")));
-        }
-        return leases;
     }
 }
