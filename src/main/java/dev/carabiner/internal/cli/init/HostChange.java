@@ -56,7 +56,7 @@ record HostChange(List<Host> before, List<Host> after) {
                 !before.isEmpty() || (after.size() >= LEAST_HOSTS && after.size() <= Layout.LIST_LIMIT),
                 "HOST",
                 after.size() + " given",
-                "3 to " + Layout.LIST_LIMIT + " for a new cluster; with fewer, a lock can be granted twice");
+                "3 to " + Layout.LIST_LIMIT + " for a new cluster, because fewer voters tolerate no failure");
         return new HostChange(before, after);
     }
 
@@ -91,7 +91,7 @@ record HostChange(List<Host> before, List<Host> after) {
                 join.size() >= Math.max(LEAST_HOSTS, Math.min(least, old.size())),
                 "cluster.join",
                 join,
-                "at least " + least + " voters, so add a host first; with fewer than 3, a lock can be granted twice");
+                "at least " + least + " voters, so add a host first");
         require(
                 kept.size() > old.size() / 2 || kept.size() == old.size(),
                 "cluster.join",
