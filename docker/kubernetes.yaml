@@ -1,12 +1,8 @@
 # Three members that tolerate the loss of one. Each has a volume, so leases survive a restart of all pods.
 #
-#   carabiner token admin --scope admin --file tokens.yaml
-#   kubectl create secret generic carabiner-tokens --from-file=tokens.yaml
-#   kubectl apply -f docker/kubernetes.yaml
-#
-# Build the image from docker/Dockerfile, push it to your registry, and set image below. Clients reach the members at
-# http://carabiner:8080 in the same namespace. The page "Kubernetes" of the documentation explains the settings,
-# and how to add the volumes to a StatefulSet that runs without them.
+# First create the secrets carabiner-tls and carabiner-tokens with `carabiner init`, as the page "Kubernetes" of the
+# documentation shows. Build the image from docker/Dockerfile, push it to your registry, and set image below.
+# Clients reach the members at https://carabiner:8080 in the same namespace.
 apiVersion: v1
 kind: Service
 metadata:
@@ -82,13 +78,27 @@ spec:
               value: carabiner-0.carabiner-members:5901,carabiner-1.carabiner-members:5901,carabiner-2.carabiner-members:5901
             - name: CARABINER_CLUSTER_RAFT
               value: '3'
+            # Each pod has a certificate for its own name, in one file with the key.
+            - name: CARABINER_CLUSTER_TLS_CERTIFICATE
+              value: /etc/carabiner/tls/$(CARABINER_NAME).pem
+            - name: CARABINER_CLUSTER_TLS_KEY
+              value: /etc/carabiner/tls/$(CARABINER_NAME).pem
+            - name: CARABINER_CLUSTER_TLS_CA
+              value: /etc/carabiner/tls/ca.pem
+            # Every certificate of this CA is a member, so never sign a client with it.
+            - name: CARABINER_CLUSTER_TLS_NAMES
+              value: '*'
             - name: CARABINER_DATA_DIR
               value: /var/lib/carabiner
             - name: CARABINER_HTTP_HOST
               value: 0.0.0.0
+            - name: CARABINER_HTTP_TLS_CERTIFICATE
+              value: /etc/carabiner/tls/$(CARABINER_NAME).pem
+            - name: CARABINER_HTTP_TLS_KEY
+              value: /etc/carabiner/tls/$(CARABINER_NAME).pem
             - name: NAMESPACE
               valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
-            # The names of the service. Members reject any other Host.
+            # The names of the service, which the certificates must have too. Members reject any other Host.
             - name: CARABINER_HTTP_NAMES
               value: carabiner,carabiner.$(NAMESPACE),carabiner.$(NAMESPACE).svc,carabiner.$(NAMESPACE).svc.cluster.local
             - name: CARABINER_AUTH_MODE
@@ -131,13 +141,12 @@ spec:
           volumeMounts:
             - {name: data, mountPath: /var/lib/carabiner}
             - {name: tokens, mountPath: /etc/carabiner/tokens, readOnly: true}
-            - {name: members-tls, mountPath: /etc/carabiner/members-tls, readOnly: true}
+            - {name: tls, mountPath: /etc/carabiner/tls, readOnly: true}
       volumes:
         - name: tokens
           secret: {secretName: carabiner-tokens}
-        # For cluster.tls.*, if you set it: see the page "Kubernetes".
-        - name: members-tls
-          secret: {secretName: carabiner-members-tls, optional: true}
+        - name: tls
+          secret: {secretName: carabiner-tls}
   # Claims from the default storage class. They outlive the pods and this StatefulSet.
   volumeClaimTemplates:
     - metadata:
@@ -159,7 +168,7 @@ spec:
   selector:
     matchLabels: {app: carabiner}
 ---
-# Anyone can reach the gateway. Only members can reach the other ports, which are unauthenticated without cluster.tls.*.
+# Anyone can reach the gateway. Only members can reach the other ports, because Hazelcast's has no TLS.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -83,7 +83,7 @@ class ContainersTest {
                 .containsExactlyInAnyOrderElementsOf(section("volumes").keySet());
     }
 
-    /** A container that has no volume, or a read-only root, must still start. So must one beside an older release. */
+    /** With a preset, a container without a volume would forget its leases in silence. */
     @Test
     void image_setsNoDataDirectory() throws IOException {
         assertThat(Files.readAllLines(FOLDER.resolve("Dockerfile")))
