@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * members there are. But a Vert.x that closes first removes a listener from every member, and so
  * waits for its connection to this one. Therefore this member is promoted as soon as it has those
  * connections, and does not wait for Hazelcast, which checks them only once a second. Data members
- * that are killed before then have given it nothing.
+ * that exit without closing Vert.x wait in {@link ExitHandover}. Those that are killed before then
+ * have given it nothing.
  */
 final class LiteJoin implements HazelcastInstanceAware, LifecycleListener {
     /** Marks a member that is lite only until it is connected. */
@@ -59,7 +60,11 @@ final class LiteJoin implements HazelcastInstanceAware, LifecycleListener {
 
     /** Whether the member holds partitions, or will once it is connected. */
     static boolean takesPartitions(Member member) {
-        return !member.isLiteMember() || member.getAttribute(ATTRIBUTE) != null;
+        return !member.isLiteMember() || awaitsPromotion(member);
+    }
+
+    static boolean awaitsPromotion(Member member) {
+        return member.isLiteMember() && member.getAttribute(ATTRIBUTE) != null;
     }
 
     @Override
@@ -77,7 +82,9 @@ final class LiteJoin implements HazelcastInstanceAware, LifecycleListener {
             promotion.setDaemon(true);
             promotion.start();
         } else if (event.getState() == LifecycleState.STARTED) {
-            awaitReady(Objects.requireNonNull(starting));
+            Node node = Objects.requireNonNull(starting);
+            ExitHandover.install(node);
+            awaitReady(node);
         }
     }
 

@@ -15,6 +15,7 @@ import dev.carabiner.Warnings;
 import dev.carabiner.cluster.CarabinerClusterManager;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import java.lang.reflect.Field;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -67,6 +68,17 @@ final class LiteJoinIT {
     }
 
     @Test
+    void application_thatClosesVertx_leavesNoShutdownHook() throws ReflectiveOperationException {
+        long before = exitHooks();
+        Vertx vertx = applications.start(members.manager(Map.of()));
+        assertThat(exitHooks()).isEqualTo(before + 1);
+
+        await(vertx.close());
+
+        assertThat(exitHooks()).isEqualTo(before);
+    }
+
+    @Test
     void application_promotedLateAsTheOldestMember_writesBackups() {
         CarabinerClusterManager first = members.manager(Map.of());
         Vertx leaving = applications.start(first);
@@ -92,6 +104,15 @@ final class LiteJoinIT {
                                 each -> each.getMap("carts").getLocalMapStats().getBackupEntryCount())
                         .sum())
                 .isEqualTo(100);
+    }
+
+    private static long exitHooks() throws ReflectiveOperationException {
+        Field hooks = Class.forName("java.lang.ApplicationShutdownHooks").getDeclaredField("hooks");
+        hooks.setAccessible(true);
+        return ((Map<?, ?>) hooks.get(null))
+                .keySet().stream()
+                        .filter(hook -> ((Thread) hook).getName().equals("carabiner-exit"))
+                        .count();
     }
 
     private static void changeState(HazelcastInstance hazelcast, ClusterState state) {

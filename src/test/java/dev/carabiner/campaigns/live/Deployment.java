@@ -1,6 +1,5 @@
 package dev.carabiner.campaigns.live;
 
-import dev.carabiner.TestJvm;
 import dev.carabiner.campaigns.live.PodEvent.Kind;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -84,12 +83,12 @@ final class Deployment implements AutoCloseable {
         awaitWork();
     }
 
-    /** Brings DNS up to date, and starts a pod in each of these namespaces. */
-    void start(List<Integer> namespaces) throws IOException {
+    /** Brings DNS up to date, and starts a pod in each of these namespaces, with these flags for its JVM. */
+    void start(List<Integer> namespaces, String... flags) throws IOException {
         template.publish(Stream.concat(
                 pods().stream().map(Pod::host), namespaces.stream().map(network::host)));
         for (int number : namespaces) {
-            started.add(template.start(network, number, TestJvm.program()));
+            started.add(template.start(network, number, List.of(flags)));
         }
     }
 

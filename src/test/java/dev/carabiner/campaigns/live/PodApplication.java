@@ -25,6 +25,9 @@ final class PodApplication extends VerticleBase {
     /** So many calls of the shared map write to each entry of a pod. */
     static final int CALLS_FOR_ALL_ENTRIES = 10;
 
+    /** The system property that makes a pod exit without closing Vert.x. */
+    static final String NO_HOOK = "pod.noHook";
+
     private static final System.Logger LOG = System.getLogger(PodApplication.class.getName());
     private static final long HOLD_MILLIS = 50;
     private static final long PAUSE_MILLIS = 100;
@@ -46,8 +49,10 @@ final class PodApplication extends VerticleBase {
                                 : new CarabinerClusterManager())
                 .buildClustered()
                 .compose(vertx -> {
-                    Runtime.getRuntime()
-                            .addShutdownHook(new Thread(() -> vertx.close().await()));
+                    if (!Boolean.getBoolean(NO_HOOK)) {
+                        Runtime.getRuntime()
+                                .addShutdownHook(new Thread(() -> vertx.close().await()));
+                    }
                     return vertx.deployVerticle(new PodApplication());
                 })
                 .onFailure(failure -> {

@@ -48,11 +48,12 @@ record PodTemplate(PodMode mode, Path directory, List<LiveMember> nodes) {
         Files.move(next, directory.resolve("hosts"), StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** @param classPath has Carabiner and its libraries */
-    Pod start(Network network, int number, String classPath) throws IOException {
+    /** @param flags for the JVM */
+    Pod start(Network network, int number, List<String> flags) throws IOException {
         Path own = Files.createDirectory(directory.resolve(network.host(number)));
         List<String> words = new ArrayList<>(network.prefix(number));
-        words.addAll(TestJvm.java(classPath + ":target/test-classes"));
+        words.addAll(TestJvm.java(TestJvm.program() + ":target/test-classes"));
+        words.addAll(flags);
         words.addAll(List.of(
                 "-Xmx600m",
                 "-XX:TieredStopAtLevel=1",

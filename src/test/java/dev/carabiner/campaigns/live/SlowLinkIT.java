@@ -15,6 +15,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Starts pods whose connection to one other pod is slow: a firewall drops its packets for a while.
@@ -66,6 +68,24 @@ final class SlowLinkIT {
 
         deployment.awaitWork();
         Pod.terminate(old);
+        assertNoEntryLost();
+    }
+
+    @ParameterizedTest(name = "without a shutdown hook: {0}")
+    @ValueSource(booleans = {true, false})
+    void oldPods_terminatedWhileTheirLinkToANewOneIsSlow_handOverEveryEntry(boolean noHook) throws IOException {
+        deployment.start(
+                List.of(deployment.network().add(), deployment.network().add()),
+                "-D" + PodApplication.NO_HOOK + "=" + noHook);
+        List<Pod> old = awaitOldPods();
+        deployment.start(List.of(cutOffFrom(youngest(old).host())));
+        awaitJoin(old);
+
+        Pod.terminate(old, () -> {
+            Recovery.sleep(SHORT_DELAY.toMillis());
+            deployment.network().heal();
+        });
+
         assertNoEntryLost();
     }
 
