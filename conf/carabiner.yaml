@@ -9,7 +9,8 @@
 # (same) = must be the same on all members. A member with a different value is refused when it joins.
 
 # The member's stable name. It determines the member's place on the ring, so a member that restarts under the same name
-# gets its keys back. 1 to 128 printable characters, unique in the cluster. Default: host and mesh port.
+# gets its keys back. 1 to 128 printable characters, unique in the cluster. Default: the name in its data
+# directory; node-1, node-2 and so on in a new default directory; else host and mesh port.
 # name: node-1
 
 # The member's failure domain, such as a rack or a data centre. Replicas of a key are spread across zones first.
@@ -47,19 +48,18 @@ cluster:
 
   # Where to look for members: each one's host, plus its cluster.meshPort if that is not 5901. A name may resolve to
   # several members. Default: this host, ports 5901 to 5920, and the ports around a meshPort set above. One running
-  # member is enough for a new one to find the rest. List all members, because any of them may be down, and use the
+  # member is enough for a new one to find the rest. List all voters, because any of them may be down, and use the
   # same list everywhere. The member does not start if all it finds is a listener that is not part of this cluster.
   # join: [10.0.0.1, 10.0.0.2, 10.0.0.3:5902]
 
-  # The number of voters, which store the registers using Raft: 3, 5, 7 or auto. (same) 3 tolerates one failure, 5 two,
-  # and 7 three. Nothing is granted until that many members have started, or while there is no quorum.
-  # Default: auto, which means 3 if join lists three or more members. Otherwise it means as many as are running, up to
-  # three, and a single member may start and continue alone. Use that for development only: if a member dies or is cut
-  # off, a lock can be granted twice. Cost: each change takes one round trip to a quorum.
+  # The number of voters, which store the registers using Raft: 1, 3, 5, 7 or auto. (same) 3 tolerates one failure, 5
+  # two, and 7 three. Nothing is granted until that many voters have started, or while there is no quorum.
+  # Default: auto, which means 3 if join lists three or more members. Otherwise it means 1 for a node or an embedded
+  # member on loopback; any other voter must write the number. Cost: each change takes one round trip to a quorum.
   raft: auto
 
-  # Whether this member may be a voter. Default: true. Set it to false for short-lived application instances that run
-  # alongside long-lived members. Cost of false: this member grants nothing while it is alone.
+  # Whether this member may be a voter, if it has a data directory. Default: true. A member that `join` lists needs a
+  # directory, or false here. Cost of false: this member grants nothing while the voters are down.
   vote: true
 
   # Whether this member forms a cluster if it finds none, without waiting for the others in `join`. Default: false. Do
@@ -104,10 +104,10 @@ cluster:
   # serializable: com.example.model
 
 data:
-  # The directory in which this member keeps its journal. With one on each voter, leases and counters survive a crash or
-  # restart of any members, even all at once. Use one directory for each member, on a local disk. It is created if
-  # missing; a relative path starts at the working directory. Never copy it or restore it from a backup. Default: none,
-  # so a restart of all members loses every lease and counter. Cost: each change waits for a disk sync on a quorum.
+  # The directory in which this member keeps its journal. Each voter needs one of its own, on a local disk, so that
+  # leases and counters survive a crash or restart of any members. It is created if missing; a relative path starts at
+  # the working directory. Never copy it or restore it from a backup. Default: for a node on loopback, a folder in
+  # $XDG_STATE_HOME/carabiner or ~/.local/state/carabiner; else none. Cost: each change waits for a disk sync on a quorum.
   # dir: /var/lib/carabiner
 
 # Only for applications with CarabinerClusterManager. A node refuses remote.members.
@@ -255,8 +255,8 @@ locks:
 
   # How long a newly created shard register grants nothing, 1s to 720h. Default: 2s. This keeps tokens increasing across
   # a full restart, as long as the clocks are accurate to within this time. Set it to the longest ttl in use, and new
-  # leases cannot overlap those from before the restart either. Cost: a new cluster waits once. If unset, it is 0 where
-  # a single member may start alone: see cluster.raft.
+  # leases cannot overlap those from before the restart either. Cost: a new cluster waits once. If unset, it is 0 with
+  # one voter.
   # coldStartGrace: 2s
 
 ring:

@@ -41,7 +41,7 @@ public final class ThreeMembers implements AutoCloseable {
     /**
      * Starts {@code count} members with these settings in addition to the usual ones.
      *
-     * @param raft the number of Raft members; 0 for {@code auto}
+     * @param raft the number of Raft members; 0 for {@code auto}, which makes the first of one or two the only voter
      */
     public static ThreeMembers start(int count, int raft, Map<String, String> settings) throws Exception {
         Map<String, String> common =

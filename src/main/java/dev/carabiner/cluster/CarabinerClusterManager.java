@@ -31,8 +31,9 @@ import io.vertx.core.eventbus.EventBusOptions;
  */
 public final class CarabinerClusterManager extends HazelcastCluster {
     /**
-     * Reads its settings from the environment, or from the file that the environment names. By
-     * default, the member listens on loopback, and up to three of the running members are voters.
+     * Reads its settings from the environment, or from the file that the environment names. They
+     * must say where the locks live, or joining fails: {@code remote.members}; or the voters in
+     * {@code cluster.join}; or {@code data.dir} with {@code cluster.raft: 1}, for a process that is alone.
      *
      * <p>If the application has a Hazelcast configuration for the cluster manager of Vert.x
      * ({@code cluster.xml} in the class path, or the system property

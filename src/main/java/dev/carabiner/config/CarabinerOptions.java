@@ -23,6 +23,7 @@ public final class CarabinerOptions {
     private static final int UNAUTHENTICATED_RATE_LIMIT = 1_000;
     private static final int AUTHENTICATED_RATE_LIMIT = 10_000;
     private static final String AUTO = "auto";
+    private static final List<String> VOTER_COUNTS = List.of(AUTO, "1", "3", "5", "7");
     private static final Set<String> ALL_ADDRESSES = Set.of("0.0.0.0", "::");
 
     private final Settings settings;
@@ -90,7 +91,7 @@ public final class CarabinerOptions {
         this.insecure = settings.flag(OptionKey.INSECURE);
         this.auth = AuthOptions.of(settings);
         this.http = http(settings, auth, insecure);
-        this.locks = locks(settings, cluster.isStrict());
+        this.locks = locks(settings, cluster.voters() > 1);
         this.spreadsLocks = settings.flag(OptionKey.LOCKS_SPREAD);
         this.ring = new Ring(
                 settings.integer(OptionKey.RING_VIRTUAL_NODES, 1, HashRing.MAX_VIRTUAL_NODES),
@@ -136,8 +137,8 @@ public final class CarabinerOptions {
             return OptionalInt.empty();
         }
         String members = raftText(settings);
-        if (!List.of(AUTO, "3", "5", "7").contains(members)) {
-            members = settings.oneOf(OptionKey.CLUSTER_RAFT, List.of(AUTO, "3", "5", "7"));
+        if (!VOTER_COUNTS.contains(members)) {
+            members = settings.oneOf(OptionKey.CLUSTER_RAFT, VOTER_COUNTS);
         }
         return members.equals(AUTO) ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(members));
     }
@@ -172,12 +173,12 @@ public final class CarabinerOptions {
         return http;
     }
 
-    private static Locks locks(Settings settings, boolean strict) {
+    private static Locks locks(Settings settings, boolean replicated) {
         Duration ttlMin = settings.duration(OptionKey.LOCKS_TTL_MIN, Duration.ofMillis(10), Duration.ofHours(1));
         Duration ttlMax = settings.duration(OptionKey.LOCKS_TTL_MAX, ttlMin, MAX_DURATION);
         // Files written for "raft: 0" may turn the grace period off. That is safe to accept only
         // where it is off by default.
-        Duration graceMin = isRaftZero(settings) && !strict ? Duration.ZERO : Duration.ofSeconds(1);
+        Duration graceMin = isRaftZero(settings) && !replicated ? Duration.ZERO : Duration.ofSeconds(1);
         Duration grace = settings.duration(OptionKey.LOCKS_COLD_START_GRACE, graceMin, MAX_DURATION);
         return new Locks(
                 settings.integer(OptionKey.LOCKS_SHARDS, 1, 1_024),
@@ -187,7 +188,7 @@ public final class CarabinerOptions {
                 settings.duration(OptionKey.LOCKS_WAIT_MAX, Duration.ZERO, MAX_DURATION),
                 settings.integer(OptionKey.LOCKS_WAITERS_MAX, 1, 1_000_000),
                 settings.bytes(OptionKey.LOCKS_MEMORY, 1 << 20, 128 << 20),
-                strict || settings.has(OptionKey.LOCKS_COLD_START_GRACE) ? grace : Duration.ZERO);
+                replicated || settings.has(OptionKey.LOCKS_COLD_START_GRACE) ? grace : Duration.ZERO);
     }
 
     private static OptionalInt rate(Settings settings, Http http, int usual) {
@@ -285,7 +286,7 @@ public final class CarabinerOptions {
         return priority;
     }
 
-    /** Returns the directory in which the member keeps its journal; empty if it keeps nothing on disk. */
+    /** Returns the directory in which the member keeps its journal; without one, it does not vote. */
     public Optional<Path> dataDir() {
         return dataDir;
     }
@@ -431,9 +432,9 @@ public final class CarabinerOptions {
      * @param busPort the port of the event bus between members
      * @param meshPort the port for discovery, Raft and lock traffic between members
      * @param join where to look for members; empty: ports 5901 to 5920 on this host
-     * @param raft the number of voters: 3, 5 or 7. Empty: three if {@code join} names three members
-     *     or more, else as many as are running, up to three
-     * @param vote whether this member may be a voter
+     * @param raft the number of voters: 1, 3, 5 or 7. Empty: three if {@code join} names three
+     *     members or more, else one
+     * @param vote whether this member may be a voter, which also takes a data directory
      * @param form whether this member forms a cluster without others if it finds none
      * @param tls the TLS files for {@code meshPort} and {@code busPort}, always with a CA; empty:
      *     no TLS
@@ -485,17 +486,9 @@ public final class CarabinerOptions {
                     List.of());
         }
 
-        /**
-         * Whether the cluster grants nothing until {@link #voters} members have run at once, nor
-         * without a quorum. If false, a single member may start alone and continue alone.
-         */
-        public boolean isStrict() {
-            return raft.isPresent() || join.size() >= 3;
-        }
-
-        /** The number of voters that the cluster has when enough members are running. */
+        /** Returns the number of voters. Nothing is granted without a majority of them. */
         public int voters() {
-            return raft.orElse(3);
+            return raft.orElse(join.size() >= 3 ? 3 : 1);
         }
 
         /**
@@ -563,7 +556,7 @@ public final class CarabinerOptions {
      * @param waitersMax how many callers may wait for one lock
      * @param memoryBytes the size of all leases of the cluster; each shard has an equal part
      * @param coldStartGrace how long a newly created lock shard grants nothing, so that fencing
-     *     tokens keep rising across a full restart. By default zero if a member may start alone
+     *     tokens keep rising across a full restart. By default zero with one voter
      */
     public record Locks(
             int shards,

@@ -7,7 +7,8 @@ package dev.carabiner.config;
 public final class InvalidOptionException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 
-    InvalidOptionException(String message) {
+    /** Creates one with this message. */
+    public InvalidOptionException(String message) {
         super(message);
     }
 

@@ -63,21 +63,20 @@ enum OptionKey {
             "",
             "`HOST[:PORT]`, up to 100",
             "where to look for members: the host and `cluster.meshPort` (5901 if omitted) of each",
-            "list all members, because any of them may be down"),
+            "list all voters, because any of them may be down"),
     CLUSTER_RAFT(
             "cluster.raft",
             "auto",
-            "`auto`, 3, 5, 7; the same on all members",
+            "`auto`, 1, 3, 5, 7; the same on all members",
             "number of voters: 3 tolerate one failure, 5 two, 7 three. Nothing is granted until that many"
                     + " members have run at once, or while there is no quorum. `auto`: 3 if `cluster.join` lists"
-                    + " three or more members; otherwise as many as are running, up to three, and a partition can"
-                    + " grant a lock twice",
+                    + " three or more members; otherwise 1, which only a node or embedded member on loopback may leave unwritten",
             "each change takes one round trip to a quorum"),
     CLUSTER_VOTE(
             "cluster.vote",
             "true",
             "true, false",
-            "whether this member may be a voter; set it to false for short-lived application instances",
+            "whether this member may be a voter, if it has a `data.dir`",
             ""),
     CLUSTER_FORM(
             "cluster.form",
@@ -126,7 +125,7 @@ enum OptionKey {
             "data.dir",
             "",
             "path of a directory, one for each member",
-            "where the member keeps its journal, so that leases and counters survive a restart of all members; created if missing",
+            "where the member keeps leases and counters; created if missing. Each voter needs one. `carabiner node` on loopback has a default",
             "each change waits for a disk sync on a quorum"),
     REMOTE_MEMBERS(
             "remote.members",
@@ -312,7 +311,7 @@ enum OptionKey {
             "2s",
             "1s to 720h",
             "how long a newly created shard register grants nothing, so that tokens keep increasing across"
-                    + " a full restart; if unset, 0 where a single member may start alone",
+                    + " a full restart; if unset, 0 with one voter",
             "a new cluster waits once"),
     RING_VIRTUAL_NODES(
             "ring.virtualNodes",

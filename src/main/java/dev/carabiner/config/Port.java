@@ -11,6 +11,9 @@ public record Port(int number, boolean named) {
     /** The greatest port number. */
     public static final int MAX = 65_535;
 
+    /** How many ports, from the default one on, a member tries. */
+    public static final int TRIED = 20;
+
     public Port {
         if (number < 0 || number > MAX) {
             throw new IllegalArgumentException("port: " + number + " (expected: 0 to " + MAX + ")");
@@ -20,5 +23,10 @@ public record Port(int number, boolean named) {
     /** Whether the number is 0, which means any free port. */
     public boolean isAny() {
         return number == 0;
+    }
+
+    /** Whether a member with this setting may listen on that port, other than by chance. */
+    public boolean mayTake(int port) {
+        return port >= number && port < number + (named ? 1 : TRIED);
     }
 }

@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
 public final class RemoteOptions {
     private static final Pattern SEPARATOR = Pattern.compile("[,\\s]+");
     private static final Pattern ADDRESS = Pattern.compile("(?i)(ws|http)s?://[^@?#]+");
+    private static final Pattern HOST = Pattern.compile("://\\[?((?<=\\[)[^\\]]+|[^:/]+)");
     private static final int MEMBER_LIMIT = 100;
     private static final int PREFIX_LENGTH_LIMIT = 128;
     private static final int CREDENTIAL_LENGTH_LIMIT = 1 << 20;
@@ -122,6 +123,11 @@ public final class RemoteOptions {
     /** Returns the addresses of the gateways; at least one. */
     public List<String> members() {
         return members;
+    }
+
+    /** Whether all members are on this host. Judged by the text: a name is never looked up. */
+    public boolean isLoopback() {
+        return members.stream().map(HOST::matcher).allMatch(url -> url.find() && WebNames.isLoopback(url.group(1)));
     }
 
     public Optional<String> credential() {

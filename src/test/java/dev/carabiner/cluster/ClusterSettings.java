@@ -7,19 +7,23 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/** The settings of the members of one cluster: a name of its own, and free ports of loopback. */
+/** The settings of the members of one cluster: a name of its own, free ports of loopback, and data directories. */
 public final class ClusterSettings {
     private final Map<String, String> common;
     private final Deque<Integer> seedPorts;
 
     /**
-     * Draws the name and the join list, unless the given settings have them.
+     * Draws the name and the join list, unless the given settings have them. With fewer than three
+     * seeds, the first member is the only voter, unless {@code cluster.raft} says otherwise.
      *
      * @param seeds how many of the first members the join list names
      */
     public ClusterSettings(int seeds, Map<String, String> given) {
-        this.seedPorts = TestCluster.freePorts(seeds);
         this.common = new HashMap<>(given);
+        if (seeds < 3 && !given.containsKey("remote.members")) {
+            common.merge("cluster.raft", "1", (own, one) -> own.equals("auto") ? one : own);
+        }
+        this.seedPorts = TestCluster.freePorts(hasOneVoter() ? 1 : seeds);
         common.putIfAbsent("cluster.name", "test-" + UUID.randomUUID());
         common.putIfAbsent(
                 "cluster.join",
@@ -31,18 +35,26 @@ public final class ClusterSettings {
         return Map.copyOf(common);
     }
 
+    public boolean hasOneVoter() {
+        return "1".equals(common.get("cluster.raft"));
+    }
+
     /** Returns the mesh port of one more member. */
     public int nextPort() {
         return (seedPorts.isEmpty() ? TestCluster.freePorts(1) : seedPorts).remove();
     }
 
-    /** Returns the options of one more member. */
+    /** Returns the options of one more member. It has a new directory, unless another member is the only voter. */
     public CarabinerOptions nextMember(Map<String, String> overriding) {
         Map<String, String> all = new HashMap<>(common);
         all.putIfAbsent(
                 "cluster.port", Integer.toString(TestCluster.freePorts(1).remove()));
         all.putIfAbsent("cluster.meshPort", Integer.toString(nextPort()));
         all.putAll(overriding);
+        boolean isListed = all.get("cluster.join").equals("127.0.0.1:" + all.get("cluster.meshPort"));
+        if (!all.containsKey("remote.members") && (isListed || !hasOneVoter())) {
+            all.computeIfAbsent("data.dir", none -> TestDirectories.create());
+        }
         return CarabinerOptions.defaults().with(all);
     }
 }

@@ -127,6 +127,9 @@ public final class TestCluster implements AutoCloseable {
 
     /** Options of one more member of this cluster, on a port of its own. */
     public CarabinerOptions options(Map<String, String> overriding) {
+        if (settings.hasOneVoter()) {
+            return settings.nextMember(overriding);
+        }
         Map<String, String> all = new HashMap<>(overriding);
         // The first members may all have gone.
         all.putIfAbsent(

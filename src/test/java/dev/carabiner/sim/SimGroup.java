@@ -167,7 +167,7 @@ public final class SimGroup {
             scheduler.detail(() -> member + " leads " + generation + " in term " + term);
             if (generation.number() > lastLed) {
                 lastLed = generation.number();
-                events.led(plan.strict() && generation.voters().size() < plan.seats());
+                events.led(plan.seats() > 1 && generation.voters().size() < plan.seats());
             }
             firstFloor.ifPresent(floor -> raise(id, floor));
             firstFloor = OptionalLong.empty();
@@ -176,7 +176,7 @@ public final class SimGroup {
 
     SimGroup(SimScheduler scheduler, SimNetwork network, int hosts, Events events) {
         this.hosts = hosts;
-        this.plan = new VoterPlan(VOTERS, hosts >= VOTERS);
+        this.plan = new VoterPlan(hosts >= VOTERS ? VOTERS : 1);
         this.scheduler = scheduler;
         this.network = network;
         this.addresses = new SimAddresses(scheduler, network);

@@ -7,6 +7,7 @@ import dev.carabiner.config.TlsIdentity;
 import dev.carabiner.internal.cli.log.ProcessLog;
 import dev.carabiner.internal.cli.terminal.ExitStatus;
 import dev.carabiner.internal.cli.terminal.Terminal;
+import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.security.cert.CertificateNotYetValidException;
 import java.util.LinkedHashMap;
@@ -26,8 +27,8 @@ import picocli.CommandLine.Option;
         description = {
             "Runs a member of a cluster.",
             "",
-            "Without flags, it runs alone on 127.0.0.1 and serves HTTP on port 8080; a second member"
-                    + " started the same way joins it. Prints one line on standard output when it is ready:",
+            "Without flags, it is the only voter, runs on 127.0.0.1 and serves HTTP on port 8080; a second member"
+                    + " started the same way joins it without a vote. Prints one line on standard output when it is ready:",
             "  carabiner ready name=... http=... cluster=... members=...",
             "Flags override environment variables (CARABINER_HTTP_PORT for http.port), which override the file.",
             ""
@@ -41,7 +42,11 @@ import picocli.CommandLine.Option;
 final class NodeCommand implements Callable<Integer> {
     private static final System.Logger LOG = System.getLogger(NodeCommand.class.getName());
 
-    @Option(names = "--name", paramLabel = "N", description = "Stable name of the member. Default: HOST:MESH-PORT.")
+    @Option(
+            names = "--name",
+            paramLabel = "N",
+            description = "Stable name of the member. Default: the name in its directory; node-1, node-2 and so on in"
+                    + " a new default directory; else HOST:MESH-PORT.")
     private Optional<String> name = Optional.empty();
 
     @Option(
@@ -82,8 +87,8 @@ final class NodeCommand implements Callable<Integer> {
     @Option(
             names = "--raft",
             paramLabel = "N",
-            description = "Number of voters: 3, 5 or 7; must be the same on all members. Default: auto, which is"
-                    + " 3 if --join lists three or more members, and otherwise as many as are running, up to 3.")
+            description = "Number of voters: 1, 3, 5 or 7; must be the same on all members. Default: auto, which is"
+                    + " 3 if --join lists three or more members, and otherwise 1 on loopback.")
     private Optional<String> raft = Optional.empty();
 
     @Option(
@@ -95,7 +100,8 @@ final class NodeCommand implements Callable<Integer> {
     @Option(
             names = "--data-dir",
             paramLabel = "DIR",
-            description = "Directory in which this member keeps leases and counters over a restart. Default: none.")
+            description = "Directory in which this member keeps leases and counters over a restart. Default, on"
+                    + " loopback only: a folder in ~/.local/state/carabiner, or in XDG_STATE_HOME.")
     private Optional<String> dataDir = Optional.empty();
 
     @Option(names = "--zone", paramLabel = "Z", description = "Failure domain of this member, such as a rack.")
@@ -128,7 +134,7 @@ final class NodeCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() throws InterruptedException, IOException {
         CarabinerOptions options;
         try {
             options = CarabinerOptions.load(terminal.environment(), flags());
@@ -141,9 +147,15 @@ final class NodeCommand implements Callable<Integer> {
             return ExitStatus.USAGE;
         }
         ProcessLog.configure(options.log());
-        options.name().ifPresent(ProcessLog::member);
-        // Among nodes, an early expulsion harms no shared map or verticle of an application.
-        return run(options.isSet("cluster.expelAfter") ? options : options.with("cluster.expelAfter", "5s"));
+        try (DefaultDirectory directory = new DefaultDirectory(options, terminal.environment())) {
+            CarabinerOptions complete = directory.complete();
+            complete.name().ifPresent(ProcessLog::member);
+            // Among nodes, an early expulsion harms no shared map or verticle of an application.
+            return run(complete.isSet("cluster.expelAfter") ? complete : complete.with("cluster.expelAfter", "5s"));
+        } catch (InvalidOptionException mistake) {
+            terminal.complain(mistake);
+            return ExitStatus.USAGE;
+        }
     }
 
     /** Returns the flags by their configuration keys. */
@@ -175,13 +187,6 @@ final class NodeCommand implements Callable<Integer> {
     }
 
     private int run(CarabinerOptions options) throws InterruptedException {
-        if (!options.cluster().isStrict()) {
-            LOG.log(
-                    Level.WARNING,
-                    "the cluster may run with fewer than three voters (cluster.raft: auto): if one dies or"
-                            + " is cut off, a lock may be granted twice; run three members and list them in --join"
-                            + " (on loopback: --raft 3)");
-        }
         for (Optional<TlsFiles> files :
                 List.of(options.cluster().tls(), options.http().tls())) {
             if (files.isPresent()) {

@@ -126,7 +126,7 @@ public final class Consensus {
         this.others = new OtherMembers(self, peers, this::send);
         others.sameNames().remember(storage.names(), now());
         this.joining = new Joining(self, plan, peers, others, environment.ticker(), this::send, this::startGeneration);
-        QuorumLossPolicy quorum = new QuorumLossPolicy(self, plan, others);
+        QuorumLossPolicy quorum = new QuorumLossPolicy(self, others);
         this.policy = new GenerationPolicy(
                 self, plan, peers, storage, generations, others, joining, quorum, rival, this::send, transitions);
         this.contenders = new Contenders(self, peers, others, environment, this::send);
@@ -138,10 +138,7 @@ public final class Consensus {
         this.recovery = new OutageRecovery(plan, environment, floor);
         this.forwarded = new ForwardedCalls(duties, rival, recovery, this::send);
         VotingStatus votingStatus = votes ? VotingStatus.ELIGIBLE : VotingStatus.NON_VOTING;
-        this.departure = new Departure(self, votingStatus, generations, operations, counters, others, storage);
-        if (!plan.strict()) {
-            departure.giveUpSeat();
-        }
+        this.departure = new Departure(self, plan, votingStatus, generations, operations, counters, others, storage);
         this.restart = new RestartCheck(self, others, this::send, generation().isPresent(), now());
         this.forks = new ForkCheck(self, environment, generations, floor, restart, recovery);
         this.announcements = new Announcements(self, bus, peers, generations, others, departure, recovery);
@@ -555,14 +552,7 @@ public final class Consensus {
         @Override
         public QuorumLossPolicy.View view(long now) {
             Optional<Packet.Start> copy = storage.copy().filter(stored -> generations.isPresent(stored.generation()));
-            return new QuorumLossPolicy.View(
-                    generation().orElseThrow(),
-                    generations.holdsLatest(),
-                    copy,
-                    seat,
-                    enteredNanos,
-                    leaderSeenNanos,
-                    now);
+            return new QuorumLossPolicy.View(generation().orElseThrow(), copy, seat, enteredNanos, leaderSeenNanos, now);
         }
 
         @Override
@@ -618,11 +608,9 @@ public final class Consensus {
             leaveGroup(
                     forced
                             ? "an operator told this member to start a new group from its own state"
-                            : "all other voters are gone; this member continues alone");
+                            : "all other voters are gone; this member has every commit, and waits for new voters");
             Generation first = Generation.continuing(wallMillis, self);
-            // Outside strict mode, a renewal may have been committed without this member.
-            Registers known = plan.strict() ? registers : registers.withoutCheckpoints(environment.tokens());
-            Registers raised = floor.raised(known, wallMillis, forced);
+            Registers raised = floor.raised(registers, wallMillis, forced);
             // The others may have known another value under the same version.
             startGeneration(new Packet.Start(first, self, raised.withNewVersions(first)));
         }

@@ -106,7 +106,7 @@ public final class ClusterMember {
     }
 
     /**
-     * Returns how many members are to keep the registers, as it is set: {@code auto}, 3, 5 or 7.
+     * Returns how many members are to keep the registers, as it is set: {@code auto}, 1, 3, 5 or 7.
      */
     public String raftMode() {
         return options().cluster().raft().stream()

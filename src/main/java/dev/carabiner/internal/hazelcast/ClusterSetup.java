@@ -16,7 +16,10 @@ import java.util.stream.Stream;
 final class ClusterSetup {
     private static final System.Logger LOG = System.getLogger(HazelcastCluster.class.getName());
 
+    private final CarabinerOptions given;
+    /** As given, but without a vote if there is no directory. */
     private final CarabinerOptions options;
+
     private final Optional<HazelcastFile> file;
     /** The configuration that the application passed. */
     private final Optional<Config> passed;
@@ -25,8 +28,8 @@ final class ClusterSetup {
     private final String memberId;
     private final BusTls bus;
     private final Optional<RemoteSettings> remote;
-    private final SharedSettings settings;
     private final MemberMesh mesh;
+    private volatile SharedSettings settings;
 
     /** @param file the configuration that the application had before, if any */
     static ClusterSetup of(CarabinerOptions options, Optional<HazelcastFile> file, String memberId) {
@@ -53,14 +56,15 @@ final class ClusterSetup {
     }
 
     private ClusterSetup(
-            CarabinerOptions options,
+            CarabinerOptions given,
             Optional<HazelcastFile> file,
             Optional<Config> passed,
             boolean meshDiscovers,
             String memberId) {
         SupportedVersions.check();
         ModuleAccess.check();
-        this.options = options;
+        this.given = given;
+        this.options = given.dataDir().isPresent() ? given : given.with("cluster.vote", "false");
         this.file = file;
         this.passed = passed;
         this.meshDiscovers = meshDiscovers;
@@ -68,11 +72,26 @@ final class ClusterSetup {
         this.bus = BusTls.read(options.cluster());
         this.remote = options.remote().map(RemoteSettings::read);
         this.settings = SharedSettings.of(options, bus);
-        this.mesh = new MemberMesh(options, settings, bus, memberId);
+        this.mesh = new MemberMesh(options, this::settings, bus, memberId);
     }
 
     CarabinerOptions options() {
         return options;
+    }
+
+    /** See {@link LockPlace}. */
+    void requirePlaceForLocks(boolean embedded) {
+        new LockPlace(given, meshDiscovers, embedded).require();
+    }
+
+    /** The mesh must be open. */
+    OwnEntry ownEntry() {
+        return new OwnEntry(given, mesh.get(), memberId);
+    }
+
+    /** Keeps this member and any other that takes itself for the only voter apart. Call this before it joins. */
+    void declareOnlyVoter(String directoryId) {
+        settings = settings.withOnlyVoter(directoryId);
     }
 
     /** Present if another cluster serves the locks and counters. */
@@ -133,7 +152,7 @@ final class ClusterSetup {
         MemberAdmission.prepare(config, settings, memberId);
         if (meshDiscovers) {
             config.getMemberAttributeConfig()
-                    .setAttribute(MeshNodes.ADDRESS, mesh.address().toString());
+                    .setAttribute(MemberMesh.ADDRESS_ATTRIBUTE, mesh.address().toString());
         }
         return config;
     }

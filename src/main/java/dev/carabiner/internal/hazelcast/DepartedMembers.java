@@ -76,7 +76,7 @@ final class DepartedMembers {
         String addresses = cluster.getMembers().stream()
                 .filter(member -> !member.localMember() && SharedSettings.isCarriedBy(member))
                 .filter(member -> !mesh.isConnected(member.getAttribute(MemberAdmission.ID_ATTRIBUTE)))
-                .map(member -> member.getAttribute(MeshNodes.ADDRESS))
+                .map(member -> member.getAttribute(MemberMesh.ADDRESS_ATTRIBUTE))
                 .filter(Objects::nonNull)
                 .limit(ADDRESS_LIMIT)
                 .collect(Collectors.joining(","));

@@ -49,6 +49,9 @@ final class MemberLifecycle {
     private volatile Optional<RemoteCluster> remote = Optional.empty();
     private volatile Optional<RegistrationRepair> registrationRepair = Optional.empty();
 
+    /** The data directory, from its opening until the registers take it over. */
+    private volatile Optional<DataDirectory> directory = Optional.empty();
+
     /** Whether this member has a data directory with which it has not been in a cluster yet. */
     private volatile boolean newDirectory;
 
@@ -69,26 +72,50 @@ final class MemberLifecycle {
     /** Joins the cluster. If that fails, it first closes what it has opened. */
     Future<Void> join() {
         QuietLibraries.setLevels();
-        Future<Void> joined = setup.meshDiscovers()
-                ? openMesh()
-                        .compose(open -> mesh.found(vertx))
-                        .compose(found -> newDirectory ? mesh.refuseOutdated(vertx) : Future.succeededFuture())
-                        .compose(found -> DepartedMembers.awaitRemoval(vertx, mesh.get()))
-                        .compose(removed -> joinHazelcast())
-                : joinHazelcast()
-                        .compose(here -> setup.hasMesh() ? openMeshBesideHazelcast() : Future.succeededFuture());
-        return joined.onSuccess(here -> tellHazelcastAddress())
+        return openDirectory()
+                .compose(opened -> setup.meshDiscovers() ? joinMeshFirst() : joinHazelcastFirst())
+                .compose(joined ->
+                        registers.map(MemberRegisters::refuseVoterInMemory).orElseGet(Future::succeededFuture))
+                .onSuccess(here -> tellHazelcastAddress())
                 .compose(published -> admit())
                 .recover(failure ->
                         closeMesh().transform(closed -> terminate()).transform(ended -> Future.failedFuture(failure)));
     }
 
+    private Future<Void> openDirectory() {
+        if (setup.remote().isPresent()) {
+            return Future.succeededFuture();
+        }
+        return DataDirectory.open(vertx, clusterName(), setup.options())
+                .onSuccess(opened -> {
+                    directory = opened;
+                    newDirectory = opened.filter(own -> !own.resumes()).isPresent();
+                    opened.filter(own -> DataDirectory.isOnlyVoter(setup.options()))
+                            .ifPresent(own -> setup.declareOnlyVoter(own.id()));
+                })
+                .mapEmpty();
+    }
+
+    private String clusterName() {
+        return manager.isBorrowed() ? manager.clusterName() : setup.clusterName();
+    }
+
+    private Future<Void> joinMeshFirst() {
+        return openMesh()
+                .compose(open -> mesh.found(vertx))
+                .compose(found -> newDirectory ? mesh.refuseOutdated(vertx) : Future.succeededFuture())
+                .compose(found -> DepartedMembers.awaitRemoval(vertx, mesh.get()))
+                .compose(removed -> joinHazelcast());
+    }
+
+    private Future<Void> joinHazelcastFirst() {
+        return joinHazelcast().compose(here -> setup.hasMesh() ? openMeshBesideHazelcast() : Future.succeededFuture());
+    }
+
     /** Takes the last steps of the start, for which Vert.x must have described its event bus. */
     Future<Void> publish(NodeInfo eventBus) {
         LateAdmission admission = new LateAdmission(manager, setup.settings());
-        boolean followsHazelcast = setup.hasMesh() && !setup.meshDiscovers();
-        NodeInfo described = admission.describe(
-                followsHazelcast ? MeshNodes.describe(eventBus, manager.memberId(), mesh.address()) : eventBus);
+        NodeInfo described = admission.describe(eventBus);
         mesh.watchCertificates(vertx);
         // Retry once. After a restart, other members may close the connection that carries this write
         // (see againAfter). If that also interrupts a migration, its partition refuses writes for a while.
@@ -96,11 +123,6 @@ final class MemberLifecycle {
                 .recover(failure ->
                         isTransient(failure) ? manager.tellNodeInfo(described) : Future.failedFuture(failure))
                 .compose(published -> admission.check())
-                .onSuccess(admitted -> {
-                    if (followsHazelcast) {
-                        MeshNodes.follow(mesh.get(), new NodeMetadata(manager));
-                    }
-                })
                 .compose(admitted -> setup.remote().map(this::openRemote).orElseGet(Future::succeededFuture));
     }
 
@@ -161,11 +183,17 @@ final class MemberLifecycle {
         });
         registers.ifPresent(own -> {
             routes.follow(mesh.get(), hazelcast.getCluster(), manager);
+            setup.ownEntry().watch(this::stop);
             if (setup.bus().isOn()) {
                 UnknownParticipants.watch(hazelcast.getCluster(), mesh.get(), own::mayRemoveOthers);
             }
         });
         return Future.succeededFuture();
+    }
+
+    private void stop(String reason) {
+        LOG.log(System.Logger.Level.ERROR, "stopping: {0}", reason);
+        stopped.tryComplete(StopReason.needsNewProcess(reason));
     }
 
     private Future<Void> openRemote(RemoteSettings settings) {
@@ -180,6 +208,7 @@ final class MemberLifecycle {
     }
 
     private Future<Void> closeMesh() {
+        takeDirectory().ifPresent(DataDirectory::abandon);
         Future<Void> free = registers
                 .map(MemberRegisters::close)
                 .orElseGet(Future::succeededFuture)
@@ -188,7 +217,7 @@ final class MemberLifecycle {
         return mesh.close().compose(closed -> free).transform(closed -> withdraw());
     }
 
-    /** The others would wait for this member for as long as the application's Hazelcast runs. Never fails. */
+    /** The settings of this member would bind others for as long as the application's Hazelcast runs. Never fails. */
     private Future<Void> withdraw() {
         if (!manager.isBorrowed()
                 || !manager.getHazelcastInstance().getLifecycleService().isRunning()) {
@@ -199,7 +228,7 @@ final class MemberLifecycle {
                 .timeout(RELEASE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .onFailure(failure -> LOG.log(
                         System.Logger.Level.WARNING,
-                        "the other members may wait for this one until its Hazelcast stops: {0}",
+                        "other members are compared with the settings of this one until its Hazelcast stops: {0}",
                         failure.getMessage()))
                 .otherwiseEmpty();
     }
@@ -232,8 +261,8 @@ final class MemberLifecycle {
     private Future<Void> openMesh() {
         CarabinerOptions.Cluster cluster = setup.options().cluster();
         return setup.remote().isPresent()
-                ? mesh.open(vertx, setup.clusterName(), cluster.host(), cluster.host(), Optional.empty())
-                : openRegisters(setup.clusterName(), cluster.host(), cluster.host(), cluster.isLoopback());
+                ? mesh.open(vertx, clusterName(), cluster.host(), cluster.host(), Optional.empty())
+                : openRegisters(cluster.host(), cluster.host(), cluster.isLoopback());
     }
 
     private Future<Void> openMeshBesideHazelcast() {
@@ -249,22 +278,24 @@ final class MemberLifecycle {
         // the application has started Hazelcast.
         String host = Optional.ofNullable(manager.clusterHost())
                 .orElse(manager.isBorrowed() && loopback ? announced : "0.0.0.0");
-        return openRegisters(manager.clusterName(), host, announced, loopback);
+        return openRegisters(host, announced, loopback);
     }
 
     /** The registers need only the data directory and the mesh, and form while Hazelcast is still starting. */
-    private Future<Void> openRegisters(String clusterName, String host, String announcedHost, boolean loopback) {
-        return DataDirectory.open(vertx, clusterName, setup.options()).compose(directory -> {
-            newDirectory = directory.filter(own -> !own.resumes()).isPresent();
-            return mesh.open(vertx, clusterName, host, announcedHost, directory)
-                    .onFailure(refused -> directory.ifPresent(DataDirectory::abandon))
-                    .compose(open ->
-                            setup.meshDiscovers() ? Future.succeededFuture() : MeshNodes.expect(vertx, mesh.get()))
-                    .map(open -> new MemberRegisters.Self(manager.memberId(), mesh.name(), directory))
-                    .compose(self -> MemberRegisters.open(vertx, mesh.get(), self, loopback, setup.options()))
-                    .onSuccess(opened -> registers = Optional.of(opened))
-                    .mapEmpty();
-        });
+    private Future<Void> openRegisters(String host, String announcedHost, boolean loopback) {
+        return mesh.open(vertx, clusterName(), host, announcedHost, directory)
+                .compose(open -> mesh.refuseSecondVoter(vertx))
+                .compose(first -> setup.ownEntry().check(vertx))
+                .map(checked -> new MemberRegisters.Self(manager.memberId(), mesh.name(), takeDirectory()))
+                .compose(self -> MemberRegisters.open(vertx, mesh.get(), self, loopback, setup.options()))
+                .onSuccess(opened -> registers = Optional.of(opened))
+                .mapEmpty();
+    }
+
+    private Optional<DataDirectory> takeDirectory() {
+        Optional<DataDirectory> open = directory;
+        directory = Optional.empty();
+        return open;
     }
 
     private void tellHazelcastAddress() {

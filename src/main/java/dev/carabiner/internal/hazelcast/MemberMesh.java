@@ -16,22 +16,22 @@ import io.vertx.core.Vertx;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
  * The mesh of this member. It opens before Hazelcast starts, finds the other members, and tells
- * Hazelcast where they are. Where the application has configured Hazelcast, that finds them
- * instead, and the mesh opens after it.
+ * Hazelcast where they are. Where the application has configured Hazelcast, the mesh opens
+ * after it, and finds only the members in {@code cluster.join}.
  */
 final class MemberMesh {
-    /**
-     * How many ports, from the default one on, a member tries for itself and searches for others.
-     */
-    private static final int PORTS = 20;
+    /** The attribute in which a member of Hazelcast has the address of its mesh. */
+    static final String ADDRESS_ATTRIBUTE = "carabiner.mesh";
 
     private static final int DEFAULT_PORT =
             CarabinerOptions.defaults().cluster().meshPort().number();
@@ -41,7 +41,7 @@ final class MemberMesh {
     private static final Duration UNKNOWN_PEER_TIMEOUT = Duration.ofSeconds(6);
 
     private final CarabinerOptions options;
-    private final SharedSettings settings;
+    private final Supplier<SharedSettings> settings;
     private final BusTls tls;
     private final String memberId;
     private volatile Optional<Mesh> open = Optional.empty();
@@ -52,7 +52,7 @@ final class MemberMesh {
     private volatile Optional<String> name = Optional.empty();
 
     /** @param memberId of this incarnation of the member */
-    MemberMesh(CarabinerOptions options, SharedSettings settings, BusTls tls, String memberId) {
+    MemberMesh(CarabinerOptions options, Supplier<SharedSettings> settings, BusTls tls, String memberId) {
         this.options = options;
         this.settings = settings;
         this.tls = tls;
@@ -79,13 +79,14 @@ final class MemberMesh {
         }
         MeshSettings own = new MeshSettings(
                 address -> {
-                    Hello hello = Hello.of(clusterName, nameAt(address), memberId, settings.values());
-                    return directory.map(kept -> kept.introduce(hello)).orElse(hello);
+                    Hello hello = Hello.of(clusterName, nameAt(address), memberId, settings.get().values());
+                    Hello marked = isOnlyVoter() ? hello.withNotice(SharedSettings.ONLY_VOTER, "") : hello;
+                    return directory.map(kept -> kept.introduce(marked)).orElse(marked);
                 },
                 host,
                 announcedHost,
                 port.number(),
-                port.named() ? 1 : PORTS,
+                port.named() ? 1 : Port.TRIED,
                 options.detection().heartbeat(),
                 options.detection().timeout(),
                 seeds(options.cluster()),
@@ -115,11 +116,11 @@ final class MemberMesh {
                     .toList();
         }
         int own = cluster.meshPort().number();
-        int first = Math.max(1, own - PORTS / 2);
+        int first = Math.max(1, own - Port.TRIED / 2);
         IntStream beside = cluster.meshPort().isAny()
                 ? IntStream.empty()
-                : IntStream.range(first, Math.min(Port.MAX + 1, first + PORTS));
-        return IntStream.concat(IntStream.range(DEFAULT_PORT, DEFAULT_PORT + PORTS), beside)
+                : IntStream.range(first, Math.min(Port.MAX + 1, first + Port.TRIED));
+        return IntStream.concat(IntStream.range(DEFAULT_PORT, DEFAULT_PORT + Port.TRIED), beside)
                 .distinct()
                 .mapToObj(port -> new Seed(new Endpoint(cluster.host(), port), true))
                 .toList();
@@ -147,6 +148,28 @@ final class MemberMesh {
                                 + " (expected: the cluster.meshPort of a member with the same cluster.name and"
                                 + " cluster.tls, and a certificate from the same CA)")))
                         .orElseGet(Future::succeededFuture));
+    }
+
+    /**
+     * Fails if this member and another one both take themselves for the only voter. Hazelcast would
+     * refuse it too, but by then its journal may name the other voter.
+     */
+    Future<Void> refuseSecondVoter(Vertx vertx) {
+        if (!isOnlyVoter()) {
+            return Future.succeededFuture();
+        }
+        Mesh mesh = get();
+        return CallerPromise.call(vertx, mesh.context(), () -> Polls.until(vertx, mesh::hasSearched)
+                .compose(searched -> mesh.discoveredMembers().stream()
+                        .filter(other -> other.notices().orElse(Map.of()).containsKey(SharedSettings.ONLY_VOTER))
+                        .findFirst()
+                        .map(first -> Future.<Void>failedFuture(
+                                new IllegalStateException(SharedSettings.secondVoter("the member " + first.name()))))
+                        .orElseGet(Future::succeededFuture)));
+    }
+
+    private boolean isOnlyVoter() {
+        return settings.get().values().containsKey(SharedSettings.ONLY_VOTER);
     }
 
     /** Fails if a member of a release without data directories is there. */
@@ -194,10 +217,9 @@ final class MemberMesh {
         open.ifPresent(mesh -> mesh.context().runOnContext(now -> mesh.setNotice(JointStop.NOTICE, JointStop.HOLDING)));
     }
 
-    /** See {@link JointStop#finish}. Without a strict quorum, the last member serves alone. */
+    /** See {@link JointStop#finish}. */
     Future<Void> finishStopping() {
-        return open.filter(
-                        mesh -> options.cluster().isStrict() && options.remote().isEmpty())
+        return open.filter(mesh -> options.remote().isEmpty())
                 .map(JointStop::finish)
                 .orElseGet(Future::succeededFuture);
     }

@@ -3,10 +3,10 @@ package dev.carabiner.internal.hazelcast;
 import com.hazelcast.cluster.Member;
 import com.hazelcast.config.Config;
 import dev.carabiner.config.CarabinerOptions;
+import dev.carabiner.internal.base.text.UpgradeStep;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +24,9 @@ final class SharedSettings {
      */
     private static final String REMOTE = "remote:";
 
+    /** The id of the directory of the only voter. No other member has this key, unless it is a rival. */
+    static final String ONLY_VOTER = "only-voter";
+
     /** The values by key, sorted, so that a refusal names the same key each time. */
     private final Map<String, String> values;
 
@@ -34,19 +37,19 @@ final class SharedSettings {
     static SharedSettings of(CarabinerOptions options, BusTls bus) {
         return new SharedSettings(new TreeMap<>(Map.of(
                 "cluster.raft",
-                        options.remote().map(remote -> REMOTE + remote.prefix()).orElse(raft(options.cluster())),
+                        options.remote()
+                                .map(remote -> REMOTE + remote.prefix())
+                                .orElse(Integer.toString(options.cluster().voters())),
                 "cluster.tls", bus.label(),
                 "locks.shards", Integer.toString(options.locks().shards()),
                 "ring.hash", options.ring().hash(),
                 "ring.virtualNodes", Integer.toString(options.ring().virtualNodes()))));
     }
 
-    /**
-     * What {@code auto} means depends on {@code cluster.join}, and must be the same on all
-     * members too.
-     */
-    private static String raft(CarabinerOptions.Cluster cluster) {
-        return cluster.isStrict() ? Integer.toString(cluster.voters()) : "auto";
+    SharedSettings withOnlyVoter(String directoryId) {
+        Map<String, String> more = new TreeMap<>(values);
+        more.put(ONLY_VOTER, directoryId);
+        return new SharedSettings(more);
     }
 
     Map<String, String> values() {
@@ -78,27 +81,36 @@ final class SharedSettings {
     Optional<String> difference(Member member, Function<String, @Nullable String> published) {
         for (Map.Entry<String, String> setting : values.entrySet()) {
             String theirs = published.apply(setting.getKey());
-            if (!setting.getValue().equals(theirs)) {
-                return Optional.of(setting.getKey() + ": " + setting.getValue() + " (expected: "
-                        + (theirs == null ? "no such setting" : theirs) + ", as on " + shown(member)
-                        + "; it must be the same on all members)" + causeOf(setting, theirs));
+            if (theirs == null || theirs.equals(setting.getValue())) {
+                continue;
             }
+            return Optional.of(
+                    setting.getKey().equals(ONLY_VOTER)
+                            ? secondVoter(shown(member))
+                            : setting.getKey() + ": " + setting.getValue() + " (expected: " + theirs + ", as on "
+                                    + shown(member) + "; it must be the same on all members)"
+                                    + causeOf(setting, theirs));
         }
         return Optional.empty();
     }
 
+    static String secondVoter(String first) {
+        return "data.dir: " + first + " is the only voter, with another directory (expected: cluster.vote: false on"
+                + " one of the two, or three voters and cluster.raft: 3 on all)" + UpgradeStep.AUTO;
+    }
+
     /** Nobody has to set {@code cluster.raft} for these values to meet. */
-    private static String causeOf(Map.Entry<String, String> own, @Nullable String theirs) {
-        if (own.getValue().startsWith(REMOTE) || String.valueOf(theirs).startsWith(REMOTE)) {
+    private static String causeOf(Map.Entry<String, String> own, String theirs) {
+        if (own.getValue().startsWith(REMOTE) || theirs.startsWith(REMOTE)) {
             return ". remote:PREFIX means that remote.members is set, with this remote.prefix. Stop all processes of the"
                     + " application to change either, and give it another cluster.name than the nodes have";
         }
-        return own.getKey().equals("cluster.raft")
-                        && theirs != null
-                        && Set.of(own.getValue(), theirs).equals(Set.of("3", "auto"))
-                ? ". With three or more entries in cluster.join, auto means 3. Stop the members with the shorter list,"
-                        + " and start all members with the same one"
-                : "";
+        if (!own.getKey().equals("cluster.raft")) {
+            return "";
+        }
+        return theirs.equals("auto")
+                ? ". That member may grant locks without a majority: stop it first" + UpgradeStep.MEMORY
+                : ". Unless it is set, it is 3 with three or more entries in cluster.join, and else 1";
     }
 
     static String shown(Member member) {

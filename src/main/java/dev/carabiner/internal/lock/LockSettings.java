@@ -7,8 +7,7 @@ import java.time.Duration;
  * The settings of the lock service of a member.
  *
  * @param shards how many registers the lock table is divided into; the same on all members
- * @param strict whether the cluster never serves without a quorum. If not, one member may
- *     continue alone
+ * @param replicated whether the cluster has more than one voter
  * @param durable whether the member has a data directory, so that each commit waits for a sync
  * @param coldStartGrace the grace period of a newly created register
  * @param waitersPerMember how many waits one member keeps for its callers
@@ -17,7 +16,7 @@ import java.time.Duration;
  */
 public record LockSettings(
         int shards,
-        boolean strict,
+        boolean replicated,
         boolean durable,
         Duration coldStartGrace,
         LockLimits limits,

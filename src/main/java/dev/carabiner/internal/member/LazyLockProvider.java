@@ -6,8 +6,6 @@ import dev.carabiner.internal.ports.LockProvider;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.shareddata.Lock;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -22,8 +20,6 @@ import java.util.Optional;
  * each member finds the owner of a lock by the ring and asks it directly.
  */
 public final class LazyLockProvider implements LockProvider {
-    private static final Logger LOG = System.getLogger(LazyLockProvider.class.getName());
-
     private volatile Optional<QueueingLockProvider> locks = Optional.empty();
     /** The last attempt to join. */
     private volatile Optional<MemberService> member = Optional.empty();
@@ -44,19 +40,7 @@ public final class LazyLockProvider implements LockProvider {
     private Future<SharedDataLocks> start(Vertx vertx) {
         MemberService attempt = MemberService.withoutGateways(vertx);
         member = Optional.of(attempt);
-        return attempt.join(Optional.empty())
-                .onSuccess(in -> warnIfLax(attempt))
-                .compose(in -> attempt.sharedDataLocks());
-    }
-
-    private static void warnIfLax(MemberService started) {
-        if (started.isLax()) {
-            LOG.log(
-                    Level.WARNING,
-                    "the cluster may run with fewer than three voters (cluster.raft: auto): if one dies or"
-                            + " is cut off, a lock may be granted twice or forgotten; for safe locks, set"
-                            + " remote.members, or run at least three members and list them in cluster.join");
-        }
+        return attempt.join(Optional.empty()).compose(in -> attempt.sharedDataLocks());
     }
 
     private String progress() {

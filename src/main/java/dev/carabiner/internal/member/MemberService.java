@@ -331,11 +331,6 @@ public final class MemberService {
         sharedDataLocks.complete(here.sharedDataLocks());
     }
 
-    /** Whether a lock can be granted twice when a member dies or is cut off. */
-    boolean isLax() {
-        return !options.cluster().isStrict();
-    }
-
     /** Fails the keyed messages that still wait here, because this member leaves. */
     public void endKeyed() {
         keyed.ifPresent(KeyedMessaging::left);

@@ -42,7 +42,7 @@ record MemberSettings(CarabinerOptions options) {
         long tombstones = Math.max(LockLimits.DEFAULT.tombstoneBytes(), Math.min(heap / 16, MOST_TOMBSTONE_BYTES));
         return new LockSettings(
                 options.locks().shards(),
-                options.cluster().isStrict(),
+                options.cluster().voters() > 1,
                 options.dataDir().isPresent(),
                 options.locks().coldStartGrace(),
                 LockLimits.DEFAULT

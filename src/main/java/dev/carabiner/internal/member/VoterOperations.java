@@ -144,7 +144,6 @@ record VoterOperations(
         Optional<RaftStatus.Group> group = status.group();
         return new ClusterDocument.Raft(
                 cluster.raftMode(),
-                cluster.options().cluster().isStrict(),
                 status.members(),
                 voters(status).stream().map(name).toList(),
                 group.stream()

@@ -19,7 +19,7 @@ import java.util.TreeMap;
  * @param incarnation the unique id of this incarnation of the member
  * @param number rises with each hello that this incarnation sends, so that a peer can refuse the
  *     replay of an old hello
- * @param settings the settings that must be the same on all members
+ * @param settings the settings that must be the same on all members that have them
  * @param notices named texts that the member publishes to its peers
  */
 public record Hello(
@@ -139,9 +139,10 @@ public record Hello(
         }
         return new TreeMap<>(settings)
                 .entrySet().stream()
-                        .filter(ours -> !ours.getValue().equals(other.settings.get(ours.getKey())))
-                        .map(ours -> mismatch(
-                                ours.getKey(), ours.getValue(), other.settings.getOrDefault(ours.getKey(), "none")))
+                        .flatMap(ours -> Optional.ofNullable(other.settings.get(ours.getKey()))
+                                .filter(theirs -> !theirs.equals(ours.getValue()))
+                                .map(theirs -> mismatch(ours.getKey(), ours.getValue(), theirs))
+                                .stream())
                         .findFirst();
     }
 

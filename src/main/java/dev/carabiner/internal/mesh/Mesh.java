@@ -268,16 +268,6 @@ public final class Mesh implements MeshAccess {
         return seeds.isListed(memberId);
     }
 
-    /** Dials these members besides the seeds. They replace those of the previous call. */
-    public void seek(List<HazelcastMember> members) {
-        seeds.learn(members, ticker.nanoTime());
-    }
-
-    @Override
-    public List<HazelcastMember> hazelcastMembers() {
-        return seeds.hazelcastMembers();
-    }
-
     @Override
     public boolean isConnected(String memberId) {
         return connections.to(memberId).isPresent();
@@ -349,7 +339,7 @@ public final class Mesh implements MeshAccess {
     }
 
     /** Whether a dial has failed because what listens at its address is not of this cluster. */
-    public static boolean isForeign(Throwable failure) {
+    static boolean isForeign(Throwable failure) {
         return failure instanceof UnknownPeerException unknown && !unknown.isSilent();
     }
 

@@ -68,9 +68,6 @@ public interface MeshAccess {
     /** Whether this member has had time to find those that started before it. */
     boolean hasSearched();
 
-    /** Returns the other members that Hazelcast lists; none where the mesh finds the members. */
-    List<HazelcastMember> hazelcastMembers();
-
     /** Returns, for each configured seed, the ids of the members that last responded there. */
     List<Set<String>> membersAtSeeds();
 

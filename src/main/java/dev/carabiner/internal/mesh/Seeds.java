@@ -46,7 +46,6 @@ final class Seeds {
     private final Predicate<String> isConnected;
     private final RandomGenerator random;
     private final long sinceNanos;
-    private List<HazelcastMember> hazelcastMembers = List.of();
 
     /** Finds all addresses of a host. */
     @FunctionalInterface
@@ -72,9 +71,6 @@ final class Seeds {
 
     private static final class SeedState {
         private final Seed seed;
-        /** Whether the address came later from the cluster, and not from the settings. */
-        private final boolean learned;
-
         private final Backoff backoff = new Backoff(FIRST_RETRY_DELAY, LONGEST_RETRY_DELAY);
         /** The incarnation that responded last, by address. */
         private final Map<String, String> incarnations = new HashMap<>();
@@ -98,16 +94,15 @@ final class Seeds {
         private String lastError = "no response";
         private boolean hasUnknownPeer;
 
-        SeedState(Seed seed, boolean learned, long nowNanos) {
+        SeedState(Seed seed, long nowNanos) {
             this.seed = seed;
-            this.learned = learned;
             this.missedSinceNanos = nowNanos;
             this.nextNanos = nowNanos;
         }
 
-        /** Whether the address is configured, and neither guessed nor learned. */
+        /** Whether the address is configured, and not guessed. */
         boolean isConfigured() {
-            return !seed.guessed() && !learned;
+            return !seed.guessed();
         }
     }
 
@@ -122,29 +117,12 @@ final class Seeds {
             Predicate<String> isConnected,
             RandomGenerator random,
             long nowNanos) {
-        seeds.forEach(seed -> states.add(new SeedState(seed, false, nowNanos)));
+        seeds.forEach(seed -> states.add(new SeedState(seed, nowNanos)));
         this.resolver = resolver;
         this.dialler = dialler;
         this.isConnected = isConnected;
         this.random = random;
         this.sinceNanos = nowNanos;
-    }
-
-    /** Dials these members besides the seeds. They replace those of the previous call. */
-    void learn(List<HazelcastMember> members, long nowNanos) {
-        hazelcastMembers = members;
-        List<Endpoint> addresses =
-                members.stream().flatMap(member -> member.address().stream()).toList();
-        states.removeIf(state -> state.learned && !addresses.contains(state.seed.address()));
-        addresses.stream()
-                .filter(address -> states.stream()
-                        .noneMatch(known ->
-                                !known.seed.guessed() && known.seed.address().equals(address)))
-                .forEach(address -> states.add(new SeedState(new Seed(address, false), true, nowNanos)));
-    }
-
-    List<HazelcastMember> hazelcastMembers() {
-        return hazelcastMembers;
     }
 
     /** Returns the incarnations that responded last at each configured seed. */

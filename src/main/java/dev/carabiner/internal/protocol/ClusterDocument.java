@@ -40,7 +40,6 @@ public record ClusterDocument(
      * The members that keep the registers.
      *
      * @param mode the setting {@code cluster.raft}
-     * @param strict whether a grant always needs a quorum; if not, one member may continue alone
      * @param present how many voters are reachable
      * @param voters the names of these members
      * @param durable the names of those of them that have a data directory
@@ -60,7 +59,6 @@ public record ClusterDocument(
      */
     public record Raft(
             String mode,
-            boolean strict,
             int present,
             List<String> voters,
             List<String> durable,
@@ -112,7 +110,7 @@ public record ClusterDocument(
         JsonObject json = new JsonObject().put("cluster", cluster);
         clusterId.ifPresent(known -> json.put(ClusterIdentity.ID, known));
         return json.put("member", member)
-                .put("consistency", raft.strict() ? "raft" : "dev")
+                .put("consistency", "raft")
                 .put("members", members)
                 .put("raft", raft.toJson())
                 .put("version", version)

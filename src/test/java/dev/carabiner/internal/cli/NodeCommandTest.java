@@ -81,7 +81,7 @@ class NodeCommandTest {
     }
 
     @Test
-    void call_withMoreVirtualNodesThanARingTakes_endsBeforeAnythingStarts() throws InterruptedException {
+    void call_withMoreVirtualNodesThanARingTakes_endsBeforeAnythingStarts() throws Exception {
         StringWriter complaints = new StringWriter();
         Map<String, String> environment = Map.of("CARABINER_RING_VIRTUAL_NODES", "10000");
         Terminal terminal =

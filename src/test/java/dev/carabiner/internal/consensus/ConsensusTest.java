@@ -51,7 +51,7 @@ class ConsensusTest {
             }),
             contacts,
             new ConsensusEnvironment(time, time, new Random(1), LogLimits.DEFAULT, ConsensusListener.NONE),
-            new VoterPlan(3, true),
+            new VoterPlan(3),
             true);
 
     private void hears(String from, boolean committed) {

@@ -103,7 +103,7 @@ public final class ConsensusTestCluster {
 
     /** Starts the members, and waits until they serve. */
     ConsensusTestCluster(String... ids) {
-        this(new VoterPlan(3, true), LogLimits.DEFAULT, ids);
+        this(new VoterPlan(3), LogLimits.DEFAULT, ids);
     }
 
     ConsensusTestCluster(VoterPlan plan, LogLimits logLimits, String... ids) {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests how registers and their tokens pass from one group to another. */
 class GroupChangeTest {
-    private static final VoterPlan AUTO = new VoterPlan(3, false);
+    private static final VoterPlan AUTO = new VoterPlan(1);
     private static final Duration LONG = Duration.ofSeconds(15);
 
     /** Returns two groups of one member each, of which {@code b} is the younger one. */
@@ -95,7 +95,7 @@ class GroupChangeTest {
     @Test
     void beginAnew_askedOfAnotherMember_goesOnWithTheRegistersOfTheVoter() {
         ConsensusTestCluster cluster =
-                new ConsensusTestCluster(new VoterPlan(5, true), LogLimits.DEFAULT, "a", "b", "c", "d", "e");
+                new ConsensusTestCluster(new VoterPlan(5), LogLimits.DEFAULT, "a", "b", "c", "d", "e");
         cluster.write("e", number(5));
         cluster.end("a", "b", "c");
         cluster.start("f");

@@ -34,7 +34,7 @@ class LeadershipTest {
     @ValueSource(strings = {"a", "a,b,c"})
     void voter_pausedInTheMiddleOfItsCheck_keepsItsGroup(String ids) {
         String[] members = ids.split(",", -1);
-        ConsensusTestCluster paused = new ConsensusTestCluster(new VoterPlan(3, false), LogLimits.DEFAULT, members);
+        ConsensusTestCluster paused = new ConsensusTestCluster(new VoterPlan(1), LogLimits.DEFAULT, members);
         List<Optional<String>> groups = new ArrayList<>(List.of(paused.group("a")));
 
         paused.pauseMillis = 15_000;

@@ -53,7 +53,7 @@ class LostVoterTest {
 
     @Test
     void voterOfAPair_thatGivesUpItsSeatAndBrieflyLosesItsConnection_formsNoEmptyGroup() {
-        ConsensusTestCluster cluster = new ConsensusTestCluster(new VoterPlan(3, false), LogLimits.DEFAULT, "a", "b");
+        ConsensusTestCluster cluster = new ConsensusTestCluster(new VoterPlan(1), LogLimits.DEFAULT, "a", "b");
         cluster.write("a", number(5));
 
         cluster.failApply(followers(cluster).get(0));
@@ -208,7 +208,7 @@ class LostVoterTest {
     @Test
     void survivors_ofFiveVoters_areLedByTheOneWithTheLongerLog() {
         ConsensusTestCluster cluster =
-                new ConsensusTestCluster(new VoterPlan(5, true), LogLimits.DEFAULT, "a", "b", "c", "d", "e");
+                new ConsensusTestCluster(new VoterPlan(5), LogLimits.DEFAULT, "a", "b", "c", "d", "e");
         String leader = cluster.leaderId();
         List<String> followers = followers(cluster).stream().sorted().toList();
         cluster.cut = (from, to) -> to.equals(followers.get(2));

@@ -32,7 +32,7 @@ class RivalGroupTest {
     private final RivalCheck check = new RivalCheck((to, packet) -> asked.add((Packet.Call) packet));
 
     private static ConsensusTestCluster pair() {
-        return new ConsensusTestCluster(new VoterPlan(3, false), LogLimits.DEFAULT, "a", "b");
+        return new ConsensusTestCluster(new VoterPlan(1), LogLimits.DEFAULT, "a", "b");
     }
 
     private static void hear(Consensus member, String from, Generation generation, String leader) {
@@ -76,7 +76,7 @@ class RivalGroupTest {
     /** It is alone in its group, so only the rival gives it a reason to wait. */
     @Test
     void member_thatLeavesItsGroupBesideARival_formsNoneDuringAShortCut() {
-        ConsensusTestCluster cluster = new ConsensusTestCluster(new VoterPlan(3, false), LogLimits.DEFAULT, "a");
+        ConsensusTestCluster cluster = new ConsensusTestCluster(new VoterPlan(1), LogLimits.DEFAULT, "a");
         cluster.write("a", number(0));
         hear(cluster.member("a"), "y", RIVAL, "x");
 

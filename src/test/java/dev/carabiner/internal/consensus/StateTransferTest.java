@@ -100,7 +100,7 @@ class StateTransferTest {
     @Tag("slow")
     void member_thatDiesAtAnyStepOfASeal_losesNothing(String victim) {
         for (int step = 1; step <= 60; step++) {
-            ConsensusTestCluster cluster = new ConsensusTestCluster(new VoterPlan(3, true), LIMITS, "a", "b", "c", "d");
+            ConsensusTestCluster cluster = new ConsensusTestCluster(new VoterPlan(3), LIMITS, "a", "b", "c", "d");
             cluster.write("a", LARGE);
             List<Packet> before = new ArrayList<>();
             int fatal = step;

@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -51,21 +50,6 @@ final class SeedsTest {
         assertThat(seeds.areOverdue(Duration.ofMillis(3_100).toNanos())).isTrue();
         connected.add("b");
         assertThat(seeds.areDialled()).isTrue();
-    }
-
-    @Test
-    void learn_anAddressThatWasGuessedInVain_dialsItAgain() {
-        AtomicInteger dialled = new AtomicInteger();
-        Seeds seeds = seeds(true, () -> {
-            dialled.incrementAndGet();
-            return Future.failedFuture(new ConnectException("Connection refused"));
-        });
-        seeds.tick(0);
-
-        seeds.learn(List.of(new HazelcastMember("b", Optional.of("b"), Optional.of(ADDRESS))), 1);
-        seeds.tick(1);
-
-        assertThat(dialled).hasValue(2);
     }
 
     @Test

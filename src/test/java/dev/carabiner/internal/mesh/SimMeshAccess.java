@@ -107,16 +107,6 @@ public final class SimMeshAccess implements MeshAccess {
         return timeout;
     }
 
-    /** See {@link Mesh#seek}. */
-    public void seek(List<HazelcastMember> members) {
-        seeds.learn(members, context.nanoTime());
-    }
-
-    @Override
-    public List<HazelcastMember> hazelcastMembers() {
-        return seeds.hazelcastMembers();
-    }
-
     private void tick() {
         var unused = context.within(heartbeat, this::tick);
         long now = context.nanoTime();

@@ -181,7 +181,6 @@ class DocumentsTest {
                                 3,
                                 new ClusterDocument.Raft(
                                         "auto",
-                                        false,
                                         1,
                                         List.of("node-1"),
                                         List.of("node-1"),

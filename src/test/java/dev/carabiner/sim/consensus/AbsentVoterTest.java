@@ -9,14 +9,12 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** A durable voter that is away while the group shrinks and grows keeps its part in the quorum. */
 @ExtendWith(Hushed.class)
 final class AbsentVoterTest {
-    private static final VoterPlan THREE = new VoterPlan(3, true);
-    private static final VoterPlan FIVE = new VoterPlan(5, true);
+    private static final VoterPlan THREE = new VoterPlan(3);
+    private static final VoterPlan FIVE = new VoterPlan(5);
 
     /** Returns three members, of which one has crashed, one has stopped, and the first is left. */
     private static ScriptedHosts shrunk(VoterPlan plan) {
@@ -50,10 +48,9 @@ final class AbsentVoterTest {
         cluster.serve();
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void voter_thatCrashedBeforeAGracefulRestart_makesAQuorum(boolean strict) {
-        assertServesWithTheAbsentVoter(shrunk(new VoterPlan(3, strict)));
+    @Test
+    void voter_thatCrashedBeforeAGracefulRestart_makesAQuorum() {
+        assertServesWithTheAbsentVoter(shrunk(THREE));
     }
 
     @Test

@@ -304,7 +304,7 @@ final class ConsensusSimulation {
                             history,
                             Tokens.NONE,
                             () -> timeout),
-                    new VoterPlan(seats, true),
+                    new VoterPlan(seats),
                     true);
         }
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Single stories of members with data directories. All checks of {@link PowerHistory} apply. */
 @ExtendWith(Hushed.class)
 class DurableClusterTest {
-    private static final VoterPlan THREE = new VoterPlan(3, true);
+    private static final VoterPlan THREE = new VoterPlan(3);
 
     private final SimScheduler scheduler = new SimScheduler(1);
     private final SimNetwork network = new SimNetwork(scheduler);

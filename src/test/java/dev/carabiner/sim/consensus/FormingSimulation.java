@@ -3,19 +3,14 @@ package dev.carabiner.sim.consensus;
 import dev.carabiner.internal.consensus.host.SimHost;
 import dev.carabiner.internal.consensus.host.SimHost.Settings;
 import dev.carabiner.internal.consensus.voters.VoterPlan;
-import dev.carabiner.internal.mesh.HazelcastMember;
 import dev.carabiner.sim.SimNetwork.Weather;
 import dev.carabiner.sim.SimScheduler;
 import dev.carabiner.sim.consensus.GroupSimulation.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -33,8 +28,8 @@ import java.util.stream.Stream;
  * </ul>
  */
 final class FormingSimulation {
-    private static final VoterPlan AUTO = new VoterPlan(3, false);
-    private static final VoterPlan THREE = new VoterPlan(3, true);
+    private static final VoterPlan AUTO = new VoterPlan(1);
+    private static final VoterPlan THREE = new VoterPlan(3);
     private static final Duration LONGEST_DELAY = Duration.ofMillis(120);
     private static final Duration SERVICE_TIMEOUT = Duration.ofSeconds(20);
 
@@ -44,19 +39,11 @@ final class FormingSimulation {
     /** How long Hazelcast may take to refuse a member. */
     private static final Duration REFUSED_START = Duration.ofSeconds(15);
 
-    /** Longer than any silence that the consensus waits for, and shorter than Hazelcast's. */
-    private static final Duration LONG_CUT = Duration.ofSeconds(25);
-
-    /** The settings of an application whose Hazelcast finds the members. */
-    private static final Settings POD = Settings.of(0, AUTO);
-
     /** The seeds take these in turns. */
     private static final List<Consumer<FormingSimulation>> SCENARIOS = List.of(
             FormingSimulation::joinARunningMember,
             FormingSimulation::joinThroughANonVoter,
             FormingSimulation::loseTheFirstConnection,
-            FormingSimulation::startPodsBehindAFirewall,
-            FormingSimulation::endTheSearchDuringAHandshake,
             FormingSimulation::startANonVoterBehindACut,
             FormingSimulation::cutTwoMembersApart,
             FormingSimulation::startWithAShortList,
@@ -70,12 +57,7 @@ final class FormingSimulation {
             FormingSimulation::restartBesideTheLastVoter,
             FormingSimulation::returnToTheLastVoter,
             FormingSimulation::stallTheLastVoter,
-            FormingSimulation::guessABusyMember,
-            FormingSimulation::cutPodsOff,
-            FormingSimulation::replacePodsDuringACut,
-            FormingSimulation::losePods,
-            FormingSimulation::outliveTheMembers,
-            FormingSimulation::mergeTwoSurvivors);
+            FormingSimulation::guessABusyMember);
 
     private final Consumer<FormingSimulation> scenario;
     /** Alternates between the two forms of a scenario that has two. */
@@ -83,7 +65,6 @@ final class FormingSimulation {
 
     private final SimScheduler scheduler;
     private final FormingHosts hosts;
-    private final SimHazelcast hazelcast;
     private final boolean durable;
     private final List<String> violations = new ArrayList<>();
 
@@ -92,7 +73,6 @@ final class FormingSimulation {
         this.variant = seed / SCENARIOS.size() % 2 == 1;
         this.scheduler = new SimScheduler(seed * 0x9E3779B97F4A7C15L);
         this.hosts = new FormingHosts(scheduler);
-        this.hazelcast = new SimHazelcast(scheduler, hosts);
         this.durable = scheduler.chance(0.3);
     }
 
@@ -146,145 +126,12 @@ final class FormingSimulation {
         awaitService();
     }
 
-    /** In the variant, a pod serves already. */
-    private void startPodsBehindAFirewall() {
-        hazelcast.start(listing(AUTO), 0);
-        if (variant) {
-            awaitService();
-        }
-        hosts.cutOff(1, 2);
-        hazelcast.start(listing(AUTO), 1, 2, 3);
-        scheduler.runFor(LONG_CUT);
-        healLater();
-    }
-
-    /** Cuts off a voter or, in the variant, the two pods without a vote. */
-    private void cutPodsOff() {
-        hosts.addresses.cutsReject(!variant || scheduler.chance(0.5));
-        servePods(0, 1, 2);
-        servePods(3, 4);
-        hosts.cutOff(variant ? new int[] {3, 4} : new int[] {0});
-        scheduler.runFor(LONG_CUT);
-        if (hosts.members().get(0).takesForEnded(hosts.members().get(1))
-                || hosts.members().get(3).takesForEnded(hosts.members().get(1))) {
-            violations.add("FalseProof: a running pod counts as ended");
-        }
-        healLater();
-    }
-
-    /** When the cut ends, all voters that the first pod knows are gone, but their group is not. */
-    private void replacePodsDuringACut() {
-        servePods(0, 1, 2);
-        hosts.cutOff(0);
-        hazelcast.start(POD, 3, 4);
-        for (int host = 1; host <= 2; host++) {
-            scheduler.runFor(LONG_CUT);
-            hazelcast.kill(host, Duration.ZERO);
-        }
-        scheduler.runFor(LONG_CUT);
-        useAQuickNetwork();
-        hosts.network.heal();
-        // Each new voter stalls between its hello and its first announcement.
-        Set<Integer> unmet = new HashSet<>(Set.of(3, 4));
-        Predicate<Integer> hasGreeted =
-                host -> hosts.members().get(0).mesh().helloOf(hosts.id(host)).isPresent();
-        while (!unmet.isEmpty()) {
-            scheduler.runUntil("a hello", SERVICE_TIMEOUT, () -> unmet.stream().anyMatch(hasGreeted));
-            unmet.stream().filter(hasGreeted).forEach(host -> hosts.stall(host, Duration.ofSeconds(2)));
-            unmet.removeIf(hasGreeted);
-        }
-        healLater();
-    }
-
-    /** Two voters die or, in the variant, all three. */
-    private void losePods() {
-        servePods(0, 1, 2);
-        servePods(3, 4);
-        for (int host = variant ? 0 : 1; host <= 2; host++) {
-            hazelcast.kill(host, scheduler.between(CUT, LONG_CUT));
-            if (scheduler.chance(0.5)) {
-                hosts.addresses.move(SimHost.name(host));
-            }
-        }
-        endGroup();
-        hazelcast.start(POD, 5);
-        scheduler.runFor(LONG_CUT);
-        awaitService();
-    }
-
-    /** Hazelcast never drops two pods. They restart at their addresses or, in the variant, are of 0.4.0. */
-    private void outliveTheMembers() {
-        if (variant) {
-            hazelcast.publishNoIds();
-        }
-        servePods(0, 1, 2);
-        hazelcast.kill(1, Duration.ofDays(1));
-        hazelcast.kill(2, Duration.ofDays(1));
-        endGroup();
-        if (!variant) {
-            hazelcast.start(POD, 1, 2);
-        }
-        scheduler.runFor(CUT);
-        awaitService();
-    }
-
-    /** Hazelcast merges two groups that have each just lost a voter. In the variant, the second has lost none, and serves. */
-    private void mergeTwoSurvivors() {
-        int first = hosts.id(0).compareTo(hosts.id(1)) < 0 ? 0 : 1;
-        servePods(first, 2);
-        SimHazelcast otherSide = new SimHazelcast(scheduler, hosts);
-        otherSide.start(POD, variant ? new int[] {1 - first} : new int[] {1 - first, 3});
-        awaitService();
-        scheduler.runFor(CUT);
-        for (int host = 2; host <= (variant ? 2 : 3); host++) {
-            hazelcast.kill(host, CUT);
-            hosts.addresses.move(SimHost.name(host));
-        }
-        scheduler.runFor(Duration.ofSeconds(3)); // Until no leader counts on the dead.
-        hosts.endGroup();
-        otherSide.mergeInto(hazelcast);
-        scheduler.runFor(LONG_CUT);
-        awaitService();
-        String survivor = "/from/" + hosts.members().get(first).voter();
-        if (hosts.groups().stream().anyMatch(group -> group.endsWith(survivor) == variant)) {
-            violations.add("WrongGroup: " + hosts.groups());
-        }
-    }
-
-    private void servePods(int... starting) {
-        hazelcast.start(POD, starting);
-        awaitService();
-        scheduler.runFor(CUT); // Until the seats are filled.
-    }
-
-    private void endGroup() {
-        scheduler.runFor(LONGEST_DELAY.multipliedBy(2)); // Until the last messages of the dead have arrived.
-        checkGroups();
-        hosts.endGroup();
-    }
-
     /** The running member misses the first handshake, but responds before the search is over. */
     private void guessABusyMember() {
         useASlowNetwork();
         serveAlone(listing(AUTO).onLoopback());
         hosts.stall(0, Duration.ofMillis(2_500));
         hosts.start(1, listing(AUTO).onLoopback());
-        awaitService();
-    }
-
-    /** Only the running member learns the address of the other. */
-    private void endTheSearchDuringAHandshake() {
-        useASlowNetwork();
-        serveAlone(listing(AUTO));
-        SimHost second = hosts.start(1, listing(AUTO));
-        second.mesh().seek(List.of(HazelcastMember.UNKNOWN));
-        hosts.members()
-                .get(0)
-                .mesh()
-                .seek(List.of(new HazelcastMember(
-                        "second", Optional.empty(), Optional.of(second.mesh().address()))));
-        scheduler.runUntil("a handshake", SERVICE_TIMEOUT, second.mesh()::hasHandshake);
-        second.mesh().seek(List.of());
         awaitService();
     }
 

@@ -152,7 +152,7 @@ final class GroupHistory implements ConsensusListener {
         if (group.lastGeneration == 0 && part.leftNanos == scheduler.nowNanos()) {
             goesOnAlone(member, part, count);
         } else if (group.lastGeneration == 0
-                && setup.plan().strict()
+                && setup.plan().seats() > 1
                 && scheduler.nowNanos() < part.hearsVoterUntilNanos) {
             violate("EmptyGroup", member + " begins " + generation + " beside a voter");
         }
@@ -167,7 +167,7 @@ final class GroupHistory implements ConsensusListener {
         boolean told = part.chosenIn.equals(part.leftGroup);
         reach(told ? "begun anew" : "gone on alone");
         Group before = group(part.leftGroup);
-        if (setup.plan().strict() && !told) {
+        if (setup.plan().seats() > 1 && !told) {
             before.finalCount = count;
         }
         if (count < part.count || before.finalCount < before.count) {
@@ -245,7 +245,7 @@ final class GroupHistory implements ConsensusListener {
     }
 
     private void commits(Generation generation, Version at) {
-        boolean parked = setup.plan().strict()
+        boolean parked = setup.plan().seats() > 1
                 && generation.voters().size() < setup.plan().seats();
         boolean open = !generation.isFirst() || at.index() >= Generation.OPENING_INDEX;
         if (!open || parked || !served.add(generation)) {

@@ -71,7 +71,7 @@ final class GroupHosts {
         this.engine = new SimEngine(scheduler, network);
         this.addresses = new SimAddresses(scheduler, network);
         this.logLimits = logLimits;
-        boolean enoughListed = setup.founders() > 0 || !setup.plan().strict();
+        boolean enoughListed = setup.founders() > 0 || setup.plan().seats() == 1;
         this.voting = enoughListed && scheduler.chance(0.25) ? setup.listed() : setup.hosts();
         this.history = new GroupHistory(setup, scheduler, this);
         addresses.cutsReject(scheduler.chance(0.25));

@@ -29,9 +29,9 @@ import java.util.stream.IntStream;
  * {@code --begin-anew}. That command then works through any member, and the cluster serves.
  */
 final class GroupSimulation {
-    private static final VoterPlan AUTO = new VoterPlan(3, false);
-    private static final VoterPlan THREE = new VoterPlan(3, true);
-    private static final VoterPlan FIVE = new VoterPlan(5, true);
+    private static final VoterPlan AUTO = new VoterPlan(1);
+    private static final VoterPlan THREE = new VoterPlan(3);
+    private static final VoterPlan FIVE = new VoterPlan(5);
 
     /** The seeds take these in turns. */
     static final List<Setup> SETUPS = List.of(
@@ -84,12 +84,12 @@ final class GroupSimulation {
         /** A list that is too short lets members form a group only on loopback. */
         SimHost.Settings settings() {
             SimHost.Settings settings = SimHost.Settings.of(listed, plan);
-            return plan.strict() && founders() == 0 ? settings.onLoopback() : settings;
+            return plan.seats() > 1 && founders() == 0 ? settings.onLoopback() : settings;
         }
 
         /** Whether two groups must never be able to serve at the same time. */
         boolean promisesOneQuorum() {
-            return plan.strict() && (hosts == founders() || hosts == plan.seats());
+            return plan.seats() > 1 && (hosts == founders() || hosts == plan.seats());
         }
     }
 
@@ -227,7 +227,7 @@ final class GroupSimulation {
     /** Lets a leader sleep while its followers restart, so that another group may begin. */
     private void replaceTheGroupOf(Member leader) {
         pause(leader, longPause);
-        if (setup.plan().strict()) {
+        if (setup.plan().seats() > 1) {
             followersOf(leader).stream().limit(setup.plan().majority()).forEach(this::restart);
             scheduler.runFor(Duration.ofSeconds(5));
             any(hosts.living()).ifPresent(this::beginAnewIfSound);

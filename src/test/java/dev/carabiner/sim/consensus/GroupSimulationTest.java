@@ -26,7 +26,7 @@ class GroupSimulationTest {
 
     @Test
     void restart_ofThreeOfFiveBehindAPartition_formsNoSecondGroup() {
-        Outcome outcome = new GroupSimulation(1, new Setup(5, 5, new VoterPlan(3, true))).restartBesideAMajority();
+        Outcome outcome = new GroupSimulation(1, new Setup(5, 5, new VoterPlan(3))).restartBesideAMajority();
 
         assertThat(outcome.violations()).isEmpty();
     }

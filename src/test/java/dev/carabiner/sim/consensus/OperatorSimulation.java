@@ -58,7 +58,7 @@ final class OperatorSimulation {
         this.scheduler = new SimScheduler(seed * 0x9E3779B97F4A7C15L);
         this.random = scheduler.random();
         int size = 3 + (int) (seed % 3);
-        Setup setup = new Setup(size, size, new VoterPlan(size == 5 && random.nextBoolean() ? 5 : 3, true));
+        Setup setup = new Setup(size, size, new VoterPlan(size == 5 && random.nextBoolean() ? 5 : 3));
         this.hosts = new PowerHosts(setup, scheduler, new SimNetwork(scheduler), new LogLimits(80, 1 << 14, 50));
         this.history = hosts.history();
         hosts.restarts = false;
@@ -263,7 +263,7 @@ final class OperatorSimulation {
         if (hosts.all().size() == 5) {
             history.reach("changed numbers of voters");
             int seats = hosts.setup.plan().seats() == 3 ? 5 : 3;
-            hosts.setup = new Setup(5, random.nextBoolean() ? seats : 5, new VoterPlan(seats, true));
+            hosts.setup = new Setup(5, random.nextBoolean() ? seats : 5, new VoterPlan(seats));
             scheduler.note("now " + hosts.setup);
         }
         hosts.all().forEach(hosts::start);

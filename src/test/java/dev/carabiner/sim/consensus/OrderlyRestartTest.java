@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Single stories of what operators do on purpose. All checks of {@link PowerHistory} apply. */
 @ExtendWith(Hushed.class)
 final class OrderlyRestartTest {
-    private static final VoterPlan THREE = new VoterPlan(3, true);
+    private static final VoterPlan THREE = new VoterPlan(3);
 
     private final SimScheduler scheduler = new SimScheduler(1);
 
@@ -253,7 +253,7 @@ final class OrderlyRestartTest {
 
     @Test
     void fiveVoters_startedAsThree_becomeThree() {
-        PowerHosts hosts = startAll(hosts(5, new VoterPlan(5, true)));
+        PowerHosts hosts = startAll(hosts(5, new VoterPlan(5)));
         hosts.all().forEach(hosts::kill);
         hosts.setup = new Setup(5, 3, THREE);
 

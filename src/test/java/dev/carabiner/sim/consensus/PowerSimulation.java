@@ -28,8 +28,8 @@ import java.util.function.Consumer;
  * run and the faults have stopped, each counts within 15 s, without an operator.
  */
 final class PowerSimulation {
-    private static final VoterPlan AUTO = new VoterPlan(3, false);
-    private static final VoterPlan THREE = new VoterPlan(3, true);
+    private static final VoterPlan AUTO = new VoterPlan(1);
+    private static final VoterPlan THREE = new VoterPlan(3);
 
     /** The seeds take these in turns. */
     private static final List<Setup> SETUPS = List.of(
@@ -42,7 +42,7 @@ final class PowerSimulation {
             new Setup(3, 1, AUTO),
             new Setup(5, 3, THREE),
             new Setup(3, 3, THREE),
-            new Setup(5, 5, new VoterPlan(5, true)),
+            new Setup(5, 5, new VoterPlan(5)),
             new Setup(3, 3, THREE));
 
     private static final Duration HEALING_TIMEOUT = Duration.ofSeconds(15);
@@ -82,7 +82,7 @@ final class PowerSimulation {
         hosts.all().forEach(host -> hosts.startWithin(host, Duration.ofMillis(300)));
         if (begins()) {
             strikeOften();
-            if (calmsDown() && setup.plan().strict() && !mixed && random.nextInt(3) == 0) {
+            if (calmsDown() && setup.plan().seats() > 1 && !mixed && random.nextInt(3) == 0) {
                 harmDirectories();
             }
         }
@@ -91,7 +91,7 @@ final class PowerSimulation {
 
     /** Without a strict plan, or a quorum of durable voters, members may begin several groups, of which only one lasts. */
     private boolean begins() {
-        if ((setup.plan().strict() && !mixed) || setup.hosts() == 1) {
+        if ((setup.plan().seats() > 1 && !mixed) || setup.hosts() == 1) {
             history.keepTheFirst();
             scheduler.runFor(scheduler.between(Duration.ZERO, Duration.ofSeconds(2)));
             return true;
@@ -190,7 +190,7 @@ final class PowerSimulation {
 
     /** Longer than a member without a directory may be silent. */
     private void stayAway(List<Host> away) {
-        if (!setup.plan().strict() || random.nextInt(4) == 0) {
+        if (setup.plan().seats() == 1 || random.nextInt(4) == 0) {
             away.forEach(hosts::kill);
             scheduler.runFor(Duration.ofSeconds(12));
             away.forEach(hosts::start);

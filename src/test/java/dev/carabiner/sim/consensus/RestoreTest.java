@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** A majority of the directories is restored from a backup, while all members take tokens. */
 @ExtendWith(Hushed.class)
 final class RestoreTest {
-    private static final VoterPlan THREE = new VoterPlan(3, true);
+    private static final VoterPlan THREE = new VoterPlan(3);
 
     /** A cluster, and the backup that was made right after its start. */
     private record Story(ScriptedHosts cluster, TokenTakers takers, Backup backup) {
@@ -224,7 +224,7 @@ final class RestoreTest {
 
     @Test
     void oldCopy_ofASingleVoter_doesNotWinOverTheGroupThatHasGrown() {
-        ScriptedHosts cluster = new ScriptedHosts(3, new VoterPlan(3, false));
+        ScriptedHosts cluster = new ScriptedHosts(3, new VoterPlan(1));
         cluster.stop(2);
         cluster.stop(1);
         Backup backup = Backup.of(cluster.hosts);

@@ -54,7 +54,7 @@ final class FormingMutants {
             Mutant.of(
                     "a refusal always counts as an end",
                     "Without known founders, a firewall would make a second group.",
-                    edit("BootstrapPolicy", "plan.strict() && founderCount() == 0", "false")),
+                    edit("BootstrapPolicy", "plan.seats() > 1 && founderCount() == 0", "false")),
             Mutant.of(
                     "a refusal proves that a member was replaced",
                     "A firewall refuses too.",
@@ -149,7 +149,7 @@ final class FormingMutants {
             Mutant.of(
                     "new members form an empty group beside the last voter",
                     "They wait for an operator.",
-                    edit("Joining", "plan.strict() && keeper.isPresent()", "false")),
+                    edit("Joining", "plan.seats() > 1 && keeper.isPresent()", "false")),
             Mutant.of(
                     "a member without a vote forms a group",
                     "It waits for a voter.",

@@ -45,7 +45,7 @@ final class GroupMutants {
                     "the last of three voters goes on alone",
                     "The other two may have committed without it.",
                     failing("GroupChangeTest#lastVoter_thatMayLackCommits_waitsForAnOperator"),
-                    edit("QuorumLossPolicy", "!plan.strict() || hasAllCommits(view)", "true")),
+                    edit("QuorumLossPolicy", "plan.seats() == 1 || hasAllCommits(view)", "true")),
             Mutant.of(
                     "an operator begins anew behind a firewall",
                     "A refused connection proves nothing.",

@@ -10,6 +10,7 @@ import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.consensus.storage.GenerationTracker;
 import dev.carabiner.internal.consensus.storage.Storage;
 import dev.carabiner.internal.consensus.voters.OtherMembers;
+import dev.carabiner.internal.consensus.voters.VoterPlan;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Optional;
@@ -17,6 +18,7 @@ import java.util.Optional;
 /** Tracks whether this member stays or leaves, and decides when it may shut down. */
 public final class Departure {
     private final String self;
+    private final VoterPlan plan;
     private final GenerationTracker generations;
     private final PendingOperations operations;
     private final CounterSession counters;
@@ -35,6 +37,7 @@ public final class Departure {
     /** @param votingStatus of this member until it leaves */
     public Departure(
             String self,
+            VoterPlan plan,
             VotingStatus votingStatus,
             GenerationTracker generations,
             PendingOperations operations,
@@ -43,6 +46,7 @@ public final class Departure {
             Storage storage) {
         this.storage = storage;
         this.self = self;
+        this.plan = plan;
         this.votingStatus = votingStatus;
         this.mayReturn = votingStatus == VotingStatus.ELIGIBLE;
         this.generations = generations;
@@ -136,6 +140,8 @@ public final class Departure {
     private boolean isReleased(boolean leaderless) {
         Optional<Generation> present = generations.present();
         return present.isEmpty()
+                // No member can take the place of the only voter.
+                || (plan.seats() == 1 && generations.isVoter())
                 || knownIn.equals(present)
                 || (leaderless && (VoterIds.isDurable(self) || others.isLost(present.get())))
                 || others.staying().allMatch(others::hasEnded);

@@ -83,7 +83,7 @@ public record GenerationPolicy(
 
     /**
      * Moves to a later generation. A voter needs its registers. So does a member that may have to
-     * continue alone (the plan is not strict) or to vote soon (voters are lacking).
+     * vote soon, because voters are lacking.
      */
     private void catchUp(String from, Packet.Announcement announcement, Optional<Seat> seat) {
         Generation announced = announcement.generation();
@@ -95,7 +95,7 @@ public record GenerationPolicy(
                 || (seat.isPresent() && !announcement.committed())
                 || storage.seat().isPresent()
                 || storage.copy().isPresent();
-        if (!plan.strict() || !whole || needed) {
+        if (!whole || needed) {
             if (announcement.hasRegisters()) {
                 member.download(from, announced);
             }
@@ -142,7 +142,7 @@ public record GenerationPolicy(
         }
     }
 
-    /** Leaves a group that can never commit again, or continues alone where that is allowed. */
+    /** Leaves a group that can never commit again, or starts a new one if it has every commit. */
     public void checkQuorum(long nowNanos) {
         QuorumLossPolicy.View view = member.view(nowNanos);
         switch (quorumLoss.decide(view)) {
@@ -152,12 +152,7 @@ public record GenerationPolicy(
             case LEAVE_UNSTARTED -> member.leaveGroup("it never started");
             case ABANDON -> member.abandonGroup("its voters are gone");
             case CONTINUE_ALONE ->
-                member.continueAlone(
-                        view.seat()
-                                .map(Seat::withUnappliedEntries)
-                                .orElseGet(
-                                        () -> generations.start().orElseThrow().registers()),
-                        false);
+                member.continueAlone(view.seat().orElseThrow().withUnappliedEntries(), false);
         }
     }
 

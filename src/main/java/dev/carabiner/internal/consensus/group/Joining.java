@@ -128,7 +128,7 @@ public final class Joining {
                             .members()
                             .filter(id -> VoterIds.isDurable(id) && !others.isOut(announced, id))
                             .findFirst();
-            if (plan.strict() && keeper.isPresent()) {
+            if (keeper.isPresent()) {
                 lastVoter = keeper;
                 announcedNanos = Optional.of(ticker.nanoTime());
                 forming.recallPromise();
@@ -165,14 +165,10 @@ public final class Joining {
 
     /** Whether this member knows of a group beside which it must not form another one. */
     private boolean knowsOfGroup() {
-        return loneSurvivor().isPresent()
+        return others.loneSurvivor().isPresent()
                 || announcedNanos
                         .filter(at -> ticker.nanoTime() - at < FORMING_DELAY.toNanos())
                         .isPresent();
-    }
-
-    private Optional<String> loneSurvivor() {
-        return others.loneSurvivor().filter(id -> plan.strict());
     }
 
     /** Whether this fresh member may join the group whose registers have arrived. */
@@ -208,7 +204,7 @@ public final class Joining {
                 .filter(id -> connected.contains(id) && isFounder.test(id))
                 .toList();
         // A member that forms a group alone must be sure that all connected members are fresh.
-        boolean alone = formsAlone || !plan.strict();
+        boolean alone = formsAlone || plan.seats() == 1;
         boolean sure =
                 peers.hasFinishedDiscovery() && (alone ? others.fresh().containsAll(connected) : !awaitsAnnouncement());
         forming.tick(
@@ -239,7 +235,7 @@ public final class Joining {
 
     /** Returns the voter of a lost group because of which this member forms no new one. */
     public Optional<String> lastVoter() {
-        return loneSurvivor().or(() -> lastVoter.filter(id -> knowsOfGroup()));
+        return others.loneSurvivor().or(() -> lastVoter.filter(id -> knowsOfGroup()));
     }
 
     /** Lets this member form a group without others, unless it joins one first. */

@@ -5,7 +5,6 @@ import dev.carabiner.internal.consensus.seat.Seat;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.consensus.voters.OtherMembers;
-import dev.carabiner.internal.consensus.voters.VoterPlan;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -18,11 +17,10 @@ public final class QuorumLossPolicy {
     public static final Duration LEADERLESS_TIMEOUT = Duration.ofSeconds(2);
     /** How long the first generation may take until it has committed an entry. */
     private static final Duration FOUNDING_TIMEOUT = Duration.ofSeconds(5);
-    /** How long a voter may be silent before it counts as dead, where silence is enough. */
+    /** How long a member without a seat stays in a leaderless group whose majority is gone. */
     private static final Duration DEATH_TIMEOUT = Duration.ofSeconds(10);
 
     private final String self;
-    private final VoterPlan plan;
     private final OtherMembers others;
 
     /** What a member does about its group. */
@@ -32,21 +30,19 @@ public final class QuorumLossPolicy {
         LEAVE_UNSTARTED,
         /** Leaves the group: only its voters knew what it has committed, and they have ended. */
         ABANDON,
-        /** Starts a new group with the registers of this one. */
+        /** Starts a new group with the registers of this one. It is parked until others join. */
         CONTINUE_ALONE
     }
 
     /**
      * The state of one member in its present generation.
      *
-     * @param holdsLatest whether it has the initial registers, and knows of no commit since
      * @param copy the registers of this generation, if its journal has them without a seat
      * @param enteredNanos when it entered the generation
      * @param leaderSeenNanos when it last knew of a leader
      */
     public record View(
             Generation present,
-            boolean holdsLatest,
             Optional<Packet.Start> copy,
             Optional<Seat> seat,
             long enteredNanos,
@@ -57,9 +53,8 @@ public final class QuorumLossPolicy {
         }
     }
 
-    public QuorumLossPolicy(String self, VoterPlan plan, OtherMembers others) {
+    public QuorumLossPolicy(String self, OtherMembers others) {
         this.self = self;
-        this.plan = plan;
         this.others = others;
     }
 
@@ -83,11 +78,9 @@ public final class QuorumLossPolicy {
         Generation present = view.present();
         boolean seated = view.seat().isPresent();
         int rest = present.voters().size() - (seated ? 1 : 0);
-        Predicate<String> isDead = id -> hasAbandoned(view, id)
-                || (plan.strict() ? others.isReplaced(id) : others.hasEnded(id) || isSilent(id, view.nowNanos()));
-        if (others.count(present, isDead) == rest
-                && (seated ? !plan.strict() || hasAllCommits(view) : !plan.strict() && view.holdsLatest())) {
-            return asLastOfItsGroup(seated);
+        Predicate<String> isDead = id -> hasAbandoned(view, id) || others.isReplaced(id);
+        if (seated && others.count(present, isDead) == rest && hasAllCommits(view)) {
+            return Decision.CONTINUE_ALONE;
         }
         if (view.copy().isPresent() || awaited(present).findAny().isPresent()) {
             return Decision.STAY;
@@ -98,40 +91,18 @@ public final class QuorumLossPolicy {
     }
 
     /**
-     * A member that Hazelcast lists is a rival if it is in another group or, where this one has no
-     * seat, if it could continue as well. This member joins a rival that serves. Among those that do
-     * not, the one with the lowest id keeps its registers, and continues when the others have given up.
-     */
-    private Decision asLastOfItsGroup(boolean seated) {
-        if (!others.hearsHazelcastMembers()) {
-            return Decision.STAY;
-        }
-        List<String> rivals = others.hazelcastMembersWithGroup()
-                .filter(id -> !seated || others.isInOtherGroup(id))
-                .toList();
-        if (plan.strict() || rivals.isEmpty()) {
-            return Decision.CONTINUE_ALONE;
-        }
-        return rivals.stream().anyMatch(id -> others.isInOtherGroupWithLeader(id) || id.compareTo(self) < 0)
-                ? Decision.ABANDON
-                : Decision.STAY;
-    }
-
-    /**
      * Whether a voter has given up its seat, and has no other group. If it has one, this member
      * should join that group, and not serve beside it.
      */
     private boolean hasAbandoned(View view, String id) {
-        boolean withoutGroup = others.fresh().contains(id) || (!plan.strict() && view.isLeaderless(DEATH_TIMEOUT));
-        return withoutGroup && (others.hasLeft(view.present(), id) || isUnseated(view, id));
+        return others.fresh().contains(id) && (others.hasLeft(view.present(), id) || isUnseated(view, id));
     }
 
     /** Returns the other durable voters that may still have the registers. */
     private Stream<String> awaited(Generation present) {
         return present.members()
                 .filter(id -> VoterIds.isDurable(id) && !id.equals(self))
-                .filter(id -> !others.isGone(present, id)
-                        || (plan.strict() && others.loneSurvivor().equals(Optional.of(id))));
+                .filter(id -> !others.isGone(present, id) || others.loneSurvivor().equals(Optional.of(id)));
     }
 
     /**
@@ -140,7 +111,7 @@ public final class QuorumLossPolicy {
      */
     public Optional<Packet.QuorumLost> quorumLostReport(View view) {
         Generation present = view.present();
-        if (!plan.strict() || !view.isLeaderless(LEADERLESS_TIMEOUT) || !isProvenLost(present)) {
+        if (!view.isLeaderless(LEADERLESS_TIMEOUT) || !isProvenLost(present)) {
             return Optional.empty();
         }
         return view.copy().isPresent()
@@ -161,11 +132,10 @@ public final class QuorumLossPolicy {
         if (view.seat().flatMap(Seat::leader).isPresent()) {
             return outlasted && view.seat().filter(Seat::isLeader).isPresent();
         }
-        // In strict mode, no member yields to an empty group while a directory may come back.
+        // No member yields to an empty group while a directory may come back.
         // Voters that reach all such directories decide together, and the other members follow
         // them.
-        if (plan.strict()
-                && other.wasFormedEmptyAfter(present)
+        if (other.wasFormedEmptyAfter(present)
                 && awaited(present)
                         .anyMatch(id ->
                                 view.seat().isEmpty() || !others.liveness().isReachable(id))) {
@@ -195,12 +165,6 @@ public final class QuorumLossPolicy {
 
     private boolean isUnseated(View view, String id) {
         return others.isUnseated(view.present(), id);
-    }
-
-    /** Never true of a durable voter: it may come back with commits that this member lacks. */
-    private boolean isSilent(String id, long nowNanos) {
-        return !VoterIds.isDurable(id)
-                && others.liveness().awayFor(id, nowNanos).compareTo(DEATH_TIMEOUT) >= 0;
     }
 
     /**

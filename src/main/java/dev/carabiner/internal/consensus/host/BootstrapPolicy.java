@@ -40,7 +40,7 @@ final class BootstrapPolicy {
     }
 
     boolean mayForm() {
-        return configured != JoinList.TOO_SHORT;
+        return configured == JoinList.SUFFICIENT;
     }
 
     int founderCount() {
@@ -55,13 +55,11 @@ final class BootstrapPolicy {
 
     /**
      * Returns what shows that a member has ended. A firewall can refuse connections to a running
-     * member. In strict mode, that is harmless only if forming needs so many members that no group
+     * member. That is harmless only if forming needs so many members that no group
      * can form beside a working one.
      */
     FailureDetector.Evidence evidenceOfEnd() {
-        return plan.strict() && founderCount() == 0
-                ? FailureDetector.Evidence.REPLACED
-                : FailureDetector.Evidence.REFUSED;
+        return founderCount() == 0 ? FailureDetector.Evidence.REPLACED : FailureDetector.Evidence.REFUSED;
     }
 
     /** Judges {@code cluster.join} by what the mesh has found so far. */

@@ -8,7 +8,6 @@ import dev.carabiner.internal.consensus.state.Counters;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.consensus.voters.Location;
-import dev.carabiner.internal.mesh.HazelcastMember;
 import dev.carabiner.internal.mesh.Hello;
 import dev.carabiner.internal.mesh.MeshAccess;
 import dev.carabiner.internal.ports.Distances;
@@ -57,7 +56,6 @@ final class ConsensusHost {
     private final RegisterBus bus;
     private final BootstrapPolicy bootstrap;
     private final FailureDetector detector;
-    private final HazelcastView hazelcast;
     private final MeshPeers peers;
     private final Map<String, Register> registers = new HashMap<>();
     private final RaftStatusLog statusLog = new RaftStatusLog();
@@ -66,8 +64,6 @@ final class ConsensusHost {
     private @Nullable Consensus consensus;
     private ConsensusStatus status = ConsensusStatus.UNKNOWN;
     private JoinList joinList;
-    /** The members that Hazelcast lists and this one cannot reach, while it has no leader. */
-    private List<HazelcastMember> unreachable = List.of();
 
     /** The last other member that led, until it follows this one. */
     private Optional<String> predecessor = Optional.empty();
@@ -117,9 +113,8 @@ final class ConsensusHost {
         this.bus = new RegisterBus(mesh, ids);
         this.bootstrap = new BootstrapPolicy(mesh, ids, member);
         this.detector = new FailureDetector(mesh, ticker, member.id(), this::refresh);
-        this.hazelcast = new HazelcastView(mesh, ids, detector);
-        this.peers = new MeshPeers(mesh, member, ids, bootstrap, detector, hazelcast, written);
-        this.joinList = bootstrap.mayForm() ? JoinList.SUFFICIENT : JoinList.TOO_SHORT;
+        this.peers = new MeshPeers(mesh, member, ids, bootstrap, detector, written);
+        this.joinList = JoinList.of(member.options().cluster(), member.loopback());
         this.view = new View(report(), Set.of(member.id()), false, false, Set.of(), Distances.NONE);
     }
 
@@ -171,17 +166,10 @@ final class ConsensusHost {
         JoinList listed = bootstrap.joinList();
         stopAwaitingPredecessor(now);
         Set<String> aliveNow = detector.alive();
-        List<HazelcastMember> awaited = now.leader().isEmpty() ? hazelcast.unreachable() : List.of();
-        statusLog.awaits(awaited, environment.ticker().nanoTime());
         View before = view;
         RaftStatus report = before.report();
         boolean otherMembers = !aliveNow.equals(before.ids());
-        if (!now.equals(status)
-                || listed != joinList
-                || otherMembers
-                || !disk.equals(diskFailure)
-                || !awaited.equals(unreachable)) {
-            unreachable = awaited;
+        if (!now.equals(status) || listed != joinList || otherMembers || !disk.equals(diskFailure)) {
             diskFailure = disk;
             status = now;
             joinList = listed;
@@ -266,17 +254,15 @@ final class ConsensusHost {
     }
 
     private RaftStatus report() {
-        RaftStatus plain = RaftReport.of(
-                status,
-                member.plan(),
-                joinList,
-                id -> peers.locationOf(id)
-                        .map(Location::name)
-                        .or(() -> VoterIds.nameOf(id))
-                        .orElse(id),
-                ids::incarnationOf);
-        return RaftReport.withUnreachable(
-                diskFailure.map(why -> RaftReport.withFailedDisk(plain, why)).orElse(plain), unreachable);
+        RaftStatus plain = RaftReport.of(status, member.plan(), joinList, this::nameOf, ids::incarnationOf);
+        return diskFailure.map(why -> RaftReport.withFailedDisk(plain, why)).orElse(plain);
+    }
+
+    private String nameOf(String id) {
+        return peers.locationOf(id)
+                .map(Location::name)
+                .or(() -> VoterIds.nameOf(id))
+                .orElse(id);
     }
 
     Consensus consensus() {
@@ -313,6 +299,20 @@ final class ConsensusHost {
                                         ? count(counter, expected, value)
                                         : Future.failedFuture(failure))
                         : Future.failedFuture(failure));
+    }
+
+    boolean hearsAllVoters() {
+        return status.generation()
+                .filter(present -> present.members().allMatch(status.present()::contains))
+                .isPresent();
+    }
+
+    /** Returns a voter that responds, and has no data directory. */
+    Optional<String> voterInMemory() {
+        return status.present().stream()
+                .filter(id -> !VoterIds.isDurable(id))
+                .findFirst()
+                .map(this::nameOf);
     }
 
     Future<String> beginAnew(String memberId) {

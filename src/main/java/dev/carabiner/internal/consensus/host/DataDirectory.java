@@ -1,6 +1,7 @@
 package dev.carabiner.internal.consensus.host;
 
 import dev.carabiner.config.CarabinerOptions;
+import dev.carabiner.internal.base.text.UpgradeStep;
 import dev.carabiner.internal.consensus.journal.JournalFile;
 import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
 import dev.carabiner.internal.consensus.state.VoterIds;
@@ -13,6 +14,7 @@ import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.vertx.Buffers;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.io.Closeable;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -25,6 +27,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -73,14 +76,6 @@ public final class DataDirectory implements DirectoryAccess {
      * @return empty if {@code data.dir} is not set; else may fail with one line for the operator
      */
     public static Future<Optional<DataDirectory>> open(Vertx vertx, String clusterName, CarabinerOptions options) {
-        if (options.dataDir().isEmpty()
-                && options.cluster().isStrict()
-                && options.cluster().vote()) {
-            LOG.log(
-                    Level.INFO,
-                    "data.dir is not set: if most voters stop at once, the cluster waits for an operator, and if"
-                            + " all do, every lease and counter is lost");
-        }
         return options.dataDir()
                 .map(path -> vertx.executeBlocking(
                         () -> Optional.of(open(path.toAbsolutePath(), clusterName, options)), false))
@@ -95,13 +90,15 @@ public final class DataDirectory implements DirectoryAccess {
                 "ring.virtualNodes", Integer.toString(options.ring().virtualNodes()));
         try {
             createIfMissing(path);
-            DirectoryLock lock = DirectoryLock.take(path)
+            DirectoryLock lock = DirectoryLock.take(path, DirectoryLock.OF_MEMBER)
                     .orElseThrow(() -> refusal(path, "is in use by another member (expected: one directory for each)"));
             try {
                 JournalContent found = read(path);
-                found.refusal(options.name(), settings).ifPresent(reason -> {
-                    throw refusal(path, reason);
-                });
+                found.refusal(options.name(), settings)
+                        .or(() -> isOnlyVoter(options) ? refusalAsOnlyVoter(found) : Optional.empty())
+                        .ifPresent(reason -> {
+                            throw refusal(path, reason);
+                        });
                 return new DataDirectory(path, lock, settings, found);
             } catch (IOException | RuntimeException | Error failure) {
                 lock.close();
@@ -112,6 +109,36 @@ public final class DataDirectory implements DirectoryAccess {
         } catch (IllegalArgumentException unknown) {
             throw refusal(path, "has a journal that this release cannot read: " + unknown.getMessage());
         }
+    }
+
+    /** Whether a member with these settings and a directory is the only voter of its cluster. */
+    public static boolean isOnlyVoter(CarabinerOptions options) {
+        return options.cluster().voters() == 1 && options.cluster().vote();
+    }
+
+    private static Optional<String> refusalAsOnlyVoter(JournalContent found) {
+        if (found.damage().isPresent()) {
+            return Optional.of("has a damaged journal: " + found.damage().get() + " (expected: an intact one, because"
+                    + " no other voter has the state. To start without leases and counters, wait for the longest ttl,"
+                    + " and move the file journal away)");
+        }
+        // A graceful stop leaves one voter with the latest state, but perhaps another member.
+        Optional<List<String>> alone = found.head().map(head -> List.of(head.voter()));
+        return found.generation()
+                .filter(stored -> !Optional.of(stored.voters()).equals(alone))
+                .map(stored -> "belongs to a cluster with other voters (expected: cluster.raft: 3, or as many as there"
+                        + " were, on all members)" + UpgradeStep.AUTO);
+    }
+
+    /**
+     * Creates a directory if needed, and reserves it for this process among those that ask in this
+     * way. Its member still has to {@link #open} it. Blocks.
+     *
+     * @return empty if another process has reserved it
+     */
+    public static Optional<Closeable> claim(Path path) throws IOException {
+        createIfMissing(path);
+        return DirectoryLock.take(path, DirectoryLock.OF_PROCESS).map(Closeable.class::cast);
     }
 
     private static void createIfMissing(Path path) throws IOException {
@@ -126,7 +153,7 @@ public final class DataDirectory implements DirectoryAccess {
                             + ", which does not exist; create or mount that");
         }
         Path parent = path.getParent();
-        if (parent == null || Files.exists(path)) {
+        if (parent == null || (Files.exists(path) && !Files.isDirectory(path))) {
             throw new FileSystemException(path.toString(), null, "Not a directory");
         }
         createIfMissing(parent);
@@ -141,7 +168,16 @@ public final class DataDirectory implements DirectoryAccess {
      * @throws IllegalArgumentException if a later release has written it
      */
     public static JournalContent read(Path directory) throws IOException {
-        return readFile(directory.resolve(JournalFile.NAME));
+        Path journal = directory.resolve(JournalFile.NAME);
+        // A link that leads nowhere would look like no state, and each rewrite replaces one that works.
+        if (Files.isSymbolicLink(journal)) {
+            throw new FileSystemException(
+                    journal.toString(),
+                    null,
+                    "a symbolic link to " + Files.readSymbolicLink(journal) + "; move that file here, or set data.dir"
+                            + " to the directory that has it");
+        }
+        return readFile(journal);
     }
 
     /** Like {@link #read}, for a journal file of any name. */
@@ -193,6 +229,11 @@ public final class DataDirectory implements DirectoryAccess {
     /** Whether the member has been part of a cluster with this directory. */
     public boolean resumes() {
         return resumes;
+    }
+
+    /** Returns the id of this directory, which lasts as long as its journal. */
+    public String id() {
+        return id;
     }
 
     /** Returns the hello with a notice of this directory's id. */

@@ -14,8 +14,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The exclusive lock on a data directory's file {@code lock}. It never outlives the process. */
+/** The exclusive lock on a file in a data directory. It never outlives the process. */
 final class DirectoryLock implements Closeable {
+    /** The file that the member locks while it uses the directory. */
+    static final String OF_MEMBER = "lock";
+    /** The file that a node locks when it picks the directory as its default. */
+    static final String OF_PROCESS = "claim";
+
     /**
      * The prefix of a system property for each file that this process has locked; all class loaders
      * see it. POSIX releases a lock when the process closes any channel to the file, so a second
@@ -52,8 +57,8 @@ final class DirectoryLock implements Closeable {
     }
 
     /** Takes the lock; empty if another member has it. */
-    static Optional<DirectoryLock> take(Path directory) throws IOException {
-        Path path = directory.toRealPath().resolve("lock");
+    static Optional<DirectoryLock> take(Path directory, String name) throws IOException {
+        Path path = directory.toRealPath().resolve(name);
         if (System.getProperties().putIfAbsent(LOCKED + path, "true") != null) {
             return Optional.empty();
         }

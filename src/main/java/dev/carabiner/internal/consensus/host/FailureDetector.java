@@ -26,9 +26,6 @@ final class FailureDetector {
 
     private static final int PROBE_LIMIT = 1_000;
 
-    /** The id in a probe for whichever incarnation is at an address. */
-    private static final String ANY = "";
-
     private final MeshAccess mesh;
     private final Ticker ticker;
     private final String ownId;
@@ -104,11 +101,6 @@ final class FailureDetector {
         return probe != null && probe.evidence.isAtLeast(needed);
     }
 
-    /** Whether no member of this cluster listens at an address, as far as a refusal shows. Dials as {@link #hasEnded} does. */
-    boolean refuses(String address) {
-        return hasEnded(new Incarnation(ANY, address), Evidence.REFUSED);
-    }
-
     /**
      * Dials an incarnation, unless it is connected or replaced. If it runs, the connection stays.
      *
@@ -144,9 +136,8 @@ final class FailureDetector {
 
     private static Evidence evidenceOf(AsyncResult<String> outcome, String id) {
         if (outcome.succeeded()) {
-            return id.equals(ANY) || id.equals(outcome.result()) ? Evidence.NONE : Evidence.REPLACED;
+            return id.equals(outcome.result()) ? Evidence.NONE : Evidence.REPLACED;
         }
-        boolean refused = Mesh.isRefused(outcome.cause()) || (id.equals(ANY) && Mesh.isForeign(outcome.cause()));
-        return refused ? Evidence.REFUSED : Evidence.NONE;
+        return Mesh.isRefused(outcome.cause()) ? Evidence.REFUSED : Evidence.NONE;
     }
 }

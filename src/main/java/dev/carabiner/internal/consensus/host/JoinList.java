@@ -10,6 +10,9 @@ enum JoinList {
     /** The list does not name this member, so it waits for those that it names. */
     WITHOUT_THIS_MEMBER,
 
+    /** The member does not vote, so it forms no group, whatever the list says. */
+    NON_VOTER,
+
     /** The list has fewer entries than voters: only an operator can rule out another group. */
     TOO_SHORT;
 
@@ -19,7 +22,10 @@ enum JoinList {
      * @param loopback whether only this host can reach the member. No partition can hide a group then
      */
     static JoinList of(CarabinerOptions.Cluster settings, boolean loopback) {
-        boolean needed = settings.isStrict() && !loopback;
-        return needed && settings.join().stream().distinct().count() < settings.voters() ? TOO_SHORT : SUFFICIENT;
+        if (!settings.vote()) {
+            return NON_VOTER;
+        }
+        boolean needed = settings.voters() > 1 && !loopback;
+        return needed && settings.join().size() < settings.voters() ? TOO_SHORT : SUFFICIENT;
     }
 }

@@ -23,6 +23,6 @@ record LocalMember(
     }
 
     VoterPlan plan() {
-        return new VoterPlan(options.cluster().voters(), options.cluster().isStrict());
+        return new VoterPlan(options.cluster().voters());
     }
 }

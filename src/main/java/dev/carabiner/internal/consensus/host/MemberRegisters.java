@@ -1,6 +1,7 @@
 package dev.carabiner.internal.consensus.host;
 
 import dev.carabiner.config.CarabinerOptions;
+import dev.carabiner.internal.base.text.UpgradeStep;
 import dev.carabiner.internal.consensus.Consensus;
 import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
 import dev.carabiner.internal.consensus.seat.LogLimits;
@@ -17,9 +18,11 @@ import dev.carabiner.internal.ports.Register;
 import dev.carabiner.internal.vertx.CallerPromise;
 import dev.carabiner.internal.vertx.ContextTimers;
 import dev.carabiner.internal.vertx.Contexts;
+import dev.carabiner.internal.vertx.Polls;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -35,11 +38,15 @@ import org.jspecify.annotations.Nullable;
 public final class MemberRegisters implements LiveMembers, CounterTable {
     private static final long QUORUM_TIMEOUT_SECONDS = 2;
 
+    /** How long a member that has just started may take to hear from the running voters. */
+    private static final Duration ANNOUNCEMENT_TIMEOUT = Duration.ofSeconds(1);
+
     private final Vertx vertx;
     private final Mesh mesh;
     private final Optional<DataDirectory> directory;
     private final ConsensusHost host;
     private final ClusterIdRegister clusterId;
+    private final long openedNanos = System.nanoTime();
 
     /** The identity of this member. The id changes with each incarnation; the name does not. */
     public record Self(String id, String name, Optional<DataDirectory> directory) {}
@@ -87,6 +94,20 @@ public final class MemberRegisters implements LiveMembers, CounterTable {
     /** Whether the caller runs on the coordination context, to which the registers belong. */
     private boolean isCoordinating() {
         return Contexts.isCurrent(mesh.context());
+    }
+
+    /**
+     * Fails if a running voter has no data directory. The group would then forget what this member
+     * takes to be on the disks of a majority.
+     */
+    public Future<Void> refuseVoterInMemory() {
+        return call(() -> Polls.until(
+                        vertx, () -> host.hearsAllVoters() || System.nanoTime() - openedNanos > ANNOUNCEMENT_TIMEOUT.toNanos())
+                .compose(heard -> host.voterInMemory()
+                        .map(voter -> Future.<Void>failedFuture(new IllegalStateException("the voter " + voter
+                                + " has no data.dir (expected: a directory on each voter before this member joins)"
+                                + UpgradeStep.MEMORY)))
+                        .orElseGet(Future::succeededFuture)));
     }
 
     private Optional<Generation> generation() {

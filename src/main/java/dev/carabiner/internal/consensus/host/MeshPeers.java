@@ -6,7 +6,6 @@ import dev.carabiner.internal.consensus.voters.Location;
 import dev.carabiner.internal.consensus.voters.PeerConnections;
 import dev.carabiner.internal.mesh.MeshAccess;
 import java.util.Collection;
-import java.util.List;
 import java.util.Optional;
 
 /** Tells the consensus what the mesh knows of the other members. Used on the coordination context. */
@@ -16,7 +15,6 @@ record MeshPeers(
         MemberIds ids,
         BootstrapPolicy bootstrap,
         FailureDetector detector,
-        HazelcastView hazelcast,
         WrittenFormat written)
         implements PeerConnections {
     /** The notice with the zone of a member. */
@@ -58,23 +56,18 @@ record MeshPeers(
         if (VoterIds.isDurable(id)) {
             ids.connect(id);
         } else if (!id.equals(ids.self())) {
-            detector.dialIfDue(Incarnation.of(id), evidenceOfEnd(id));
+            detector.dialIfDue(Incarnation.of(id), bootstrap.evidenceOfEnd());
         }
     }
 
     @Override
     public boolean hasEnded(String id) {
-        return canEnd(id) && detector.hasEnded(Incarnation.of(id), evidenceOfEnd(id));
+        return canEnd(id) && detector.hasEnded(Incarnation.of(id), bootstrap.evidenceOfEnd());
     }
 
     @Override
     public boolean isReplaced(String id) {
         return canEnd(id) && detector.hasEnded(Incarnation.of(id), Evidence.REPLACED);
-    }
-
-    /** A member that Hazelcast lists may be running behind a firewall that refuses connections. */
-    private Evidence evidenceOfEnd(String id) {
-        return hazelcast.lists(Incarnation.of(id)) ? Evidence.REPLACED : bootstrap.evidenceOfEnd();
     }
 
     /** A durable member outlasts its process, so no dial shows its end. */
@@ -104,17 +97,7 @@ record MeshPeers(
 
     @Override
     public boolean hasFinishedDiscovery() {
-        return bootstrap.hasFinishedDiscovery() && reachesHazelcastMembers();
-    }
-
-    @Override
-    public boolean reachesHazelcastMembers() {
-        return hazelcast.unreachable().isEmpty();
-    }
-
-    @Override
-    public List<String> hazelcastMembers() {
-        return hazelcast.connected();
+        return bootstrap.hasFinishedDiscovery();
     }
 
     @Override

@@ -5,7 +5,6 @@ import dev.carabiner.internal.consensus.group.ConsensusStatus;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.consensus.voters.VoterPlan;
-import dev.carabiner.internal.mesh.HazelcastMember;
 import dev.carabiner.internal.ports.RaftStatus;
 import dev.carabiner.internal.ports.RaftStatus.State;
 import java.time.Instant;
@@ -68,7 +67,6 @@ final class RaftReport {
                 .map(voter -> new RaftStatus.Survivor(incarnations.apply(voter).id(), names.apply(voter)))
                 .toList();
         if (status.generation().isPresent()) {
-
             return new RaftReport(plan, status.generation().get(), status, survivors, names, incarnations).status();
         }
         Optional<String> loss = survivors.stream()
@@ -90,32 +88,12 @@ final class RaftReport {
         String disk = failure + ". This member does not vote, and retries every 5 s";
         boolean alone =
                 plain.group().filter(group -> group.voters().size() == 1).isPresent() && plain.isLost();
-        return explained(
-                plain, alone ? "nothing is granted, renewed or released. " + disk : plain.explanation() + ". " + disk);
-    }
-
-    /** Names the members that Hazelcast lists and this one cannot reach, unless an operator has to act anyway. */
-    static RaftStatus withUnreachable(RaftStatus plain, List<HazelcastMember> members) {
-        return members.isEmpty() || !plain.survivors().isEmpty()
-                ? plain
-                : explained(
-                        plain,
-                        plain.explanation() + ". Hazelcast lists members that this one cannot reach: "
-                                + shown(members));
-    }
-
-    static String shown(List<HazelcastMember> members) {
-        return members.stream().map(HazelcastMember::toString).collect(Collectors.joining(", "))
-                + " (expected: cluster.meshPort open between all members, or that Hazelcast expels them)";
-    }
-
-    private static RaftStatus explained(RaftStatus plain, String explanation) {
         return new RaftStatus(
                 plain.state(),
                 plain.members(),
                 plain.required(),
                 plain.survives(),
-                explanation,
+                (alone ? "nothing is granted, renewed or released" : plain.explanation()) + ". " + disk,
                 plain.group(),
                 plain.survivors());
     }
@@ -138,19 +116,22 @@ final class RaftReport {
     }
 
     private static String forming(ConsensusStatus status, VoterPlan plan, JoinList joinList) {
-        if (!plan.strict()) {
-            return "looking for other members";
-        }
-        if (joinList == JoinList.TOO_SHORT) {
-            return "waiting for a cluster to join; to form one, list " + plan.seats() + " members in cluster.join,"
-                    + " or start exactly one member with --form (cluster.form)";
-        }
-        return joinList == JoinList.WITHOUT_THIS_MEMBER
-                ? "waiting for the members listed in cluster.join, because this member is not one of them"
-                : "waiting for " + status.needed() + " members, " + status.ready() + " here"
-                        + (status.incompatible() == 0
-                                ? ""
-                                : ", " + status.incompatible() + " with a different cluster.join");
+        return switch (joinList) {
+            case NON_VOTER ->
+                "waiting for the voters; this member does not vote, because it has no data.dir, or cluster.vote is false";
+            case TOO_SHORT ->
+                "waiting for a cluster to join; to form one, list " + plan.seats() + " members in cluster.join,"
+                        + " or start exactly one member with --form (cluster.form)";
+            case WITHOUT_THIS_MEMBER ->
+                "waiting for the members listed in cluster.join, because this member is not one of them";
+            case SUFFICIENT ->
+                plan.seats() == 1
+                        ? "looking for other members"
+                        : "waiting for " + status.needed() + " members, " + status.ready() + " here"
+                                + (status.incompatible() == 0
+                                        ? ""
+                                        : ", " + status.incompatible() + " with a different cluster.join or no vote");
+        };
     }
 
     private RaftStatus status() {
@@ -158,11 +139,11 @@ final class RaftReport {
         List<String> starved = status.starved().stream().map(names).sorted().toList();
         State state = state();
         int present = status.present().size();
-        int survives = state == State.WHOLE || state == State.DEGRADED ? survivable(present) : 0;
+        int survives = state == State.WHOLE || state == State.DEGRADED ? Math.max(0, present - generation.majority()) : 0;
         return new RaftStatus(
                 state,
                 present,
-                plan.strict() ? plan.seats() : (int) generation.members().count(),
+                plan.seats(),
                 survives,
                 explanation(state) + (state == State.LOST ? "" : slowDisks(slow) + starvation(starved)),
                 Optional.of(new RaftStatus.Group(
@@ -182,17 +163,11 @@ final class RaftReport {
                 survivors);
     }
 
-    private int survivable(int present) {
-        // Outside strict mode, one of two members continues alone, unless it awaits a durable
-        // voter.
-        return !plan.strict() && present == 2 && durable.isEmpty() ? 1 : Math.max(0, present - generation.majority());
-    }
-
     private State state() {
         if (!survivors.isEmpty()) {
             return State.LOST;
         }
-        if (plan.strict() && generation.voters().size() < plan.seats()) {
+        if (plan.parks(generation)) {
             return State.PARKED;
         }
         if (status.leader().isEmpty()) {
@@ -201,20 +176,20 @@ final class RaftReport {
         if (generation.voters().size() > plan.seats()) {
             return State.DEGRADED;
         }
-        boolean whole = plan.strict() ? status.present().size() >= plan.seats() : missing.isEmpty();
-        return whole ? State.WHOLE : State.DEGRADED;
+        return plan.seats() == 1 || status.present().size() >= plan.seats() ? State.WHOLE : State.DEGRADED;
     }
 
     private String explanation(State state) {
         int present = status.present().size();
         String here = present + " of "
-                + (plan.strict()
-                        ? Math.max(plan.seats(), generation.voters().size())
-                        : generation.members().count()) + " voters are present"
+                + Math.max(plan.seats(), generation.voters().size()) + " voters are present"
                 + (missing.isEmpty() ? "" : ", missing " + String.join(", ", missing));
         return switch (state) {
             case FORMING -> throw new AssertionError("a group that has formed");
-            case WHOLE -> durable.isEmpty() ? whole(present) : wholeWithDirectories(present);
+            case WHOLE ->
+                plan.seats() == 1
+                        ? "the only voter is present; leases survive its restart, but not the loss of its disk"
+                        : "all " + present + " voters are present" + durability();
             case DEGRADED ->
                 here
                         + (generation.voters().size() > plan.seats()
@@ -280,18 +255,6 @@ final class RaftReport {
                 + " same name with an empty one";
     }
 
-    private String wholeWithDirectories(int present) {
-        return switch (present) {
-            case 1 ->
-                "one member keeps the registers in its data directory; leases survive its restart, but not the loss of"
-                        + " its disk. Run three members";
-            case 2 ->
-                "two members keep the registers" + durability()
-                        + ". Nothing is granted while a member with a data directory is down. Run three members";
-            default -> "all " + present + " voters are present" + durability();
-        };
-    }
-
     /**
      * Describes whether leases survive a restart of all members; empty if no voter is durable. They
      * do if a majority is durable, because every commit then reaches at least one disk.
@@ -307,15 +270,6 @@ final class RaftReport {
                 : durable.size() >= generation.majority()
                         ? count + ", so leases survive a restart of all members"
                         : count + ", too few for leases to survive a restart of all members";
-    }
-
-    private String whole(int present) {
-        return switch (present) {
-            case 1 -> "one member keeps the registers; if it dies, all leases are lost. Run three members";
-            case 2 ->
-                "two members keep the registers; a partition between them can grant a lock twice. Run three members";
-            default -> "all " + present + " voters are present";
-        };
     }
 
     private String id(String voter) {

@@ -46,14 +46,6 @@ final class ShardTokens implements Tokens {
                 : Optional.empty();
     }
 
-    @Override
-    public Optional<Buffer> withoutCheckpoints(String register, Buffer value) {
-        return ofShard(
-                register,
-                () -> Optional.of(ShardStateCodec.encode(
-                        ShardStateCodec.decode(value).withoutCheckpoints(), formatOf(register, value))));
-    }
-
     private <T> Optional<T> ofShard(String register, Supplier<Optional<T>> read) {
         try {
             return issuesTokens(register) ? read.get() : Optional.empty();

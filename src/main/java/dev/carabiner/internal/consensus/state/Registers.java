@@ -152,16 +152,6 @@ public final class Registers {
         return copy;
     }
 
-    /** Returns a copy without lease checkpoints, so that each lease has its full ttl again. */
-    public Registers withoutCheckpoints(Tokens tokens) {
-        Registers copy = copy();
-        copy.entries.replaceAll(
-                (name, entry) -> tokens.withoutCheckpoints(name, entry.value().toBuffer())
-                        .map(value -> new Entry(entry.version(), GrowingBytes.of(value)))
-                        .orElse(entry));
-        return copy;
-    }
-
     /** Returns a floor above all tokens that these registers can have issued. */
     public long floorAbove(Tokens tokens, long wallMillis) {
         Map<String, Buffer> values = new HashMap<>();

@@ -47,9 +47,4 @@ public interface Tokens {
      * @param incomplete whether the value may lack writes that were committed
      */
     Optional<Buffer> raise(String register, Buffer value, long floor, boolean incomplete);
-
-    /** Returns a value without its lease checkpoints; empty if the register is not a shard. */
-    default Optional<Buffer> withoutCheckpoints(String register, Buffer value) {
-        return Optional.empty();
-    }
 }

@@ -173,11 +173,6 @@ public final class GenerationTracker {
         return committed;
     }
 
-    /** Whether this member has the initial registers, and knows of no commit in the generation. */
-    public boolean holdsLatest() {
-        return hasRegisters && !committed;
-    }
-
     public boolean isVoter() {
         return latest.filter(start -> start.generation().voters().contains(self))
                 .isPresent();

@@ -163,12 +163,6 @@ public final class MemberLiveness {
         return entry != null && entry.reachable;
     }
 
-    /** Returns how long a member has been away; zero if it is reachable or unknown. */
-    public Duration awayFor(String id, long nowNanos) {
-        Entry entry = members.get(id);
-        return entry == null || entry.reachable ? Duration.ZERO : Duration.ofNanos(nowNanos - entry.sinceNanos);
-    }
-
     /** Returns the members that have not announced that they leave, including silent ones. */
     Stream<String> staying() {
         return members.entrySet().stream()

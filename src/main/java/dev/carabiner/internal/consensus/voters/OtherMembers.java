@@ -27,8 +27,6 @@ public final class OtherMembers {
     private final Map<String, Fresh> fresh = new HashMap<>();
     /** The members that have announced another group, and so have no seat in this one. */
     private final Set<String> inOtherGroup = new HashSet<>();
-    /** Those of them whose group had a leader at their last announcement. */
-    private final Set<String> inWorkingGroup = new HashSet<>();
 
     /** The seats that voters have given up for good, by voter. */
     private final Map<String, Packet.Left> left = new HashMap<>();
@@ -73,11 +71,6 @@ public final class OtherMembers {
         boolean foreign = own.isForeign(announcement.generation());
         fresh.remove(id);
         boolean unused = foreign ? inOtherGroup.add(id) : inOtherGroup.remove(id);
-        if (foreign && !announcement.leader().isEmpty()) {
-            inWorkingGroup.add(id);
-        } else {
-            inWorkingGroup.remove(id);
-        }
         boolean continuesAlone = (foreign || own.present().isEmpty())
                 && VoterIds.isDurable(id)
                 && announcement.generation().isContinuedAloneBy(id);
@@ -147,7 +140,6 @@ public final class OtherMembers {
     /** Forgets the state that concerns the group that this member leaves. */
     public void leaveGroup() {
         inOtherGroup.clear();
-        inWorkingGroup.clear();
         survivors.forget(self);
         liveness.clear();
     }
@@ -225,28 +217,6 @@ public final class OtherMembers {
      */
     public Stream<String> staying() {
         return Stream.concat(liveness.staying(), peers.connected().stream().filter(id -> !liveness.isKnown(id)));
-    }
-
-    /**
-     * Whether each member that Hazelcast lists has said within the last second which generation it
-     * is in. A connection alone is too little: after a cut, it opens before the news arrive.
-     */
-    public boolean hearsHazelcastMembers() {
-        return peers.reachesHazelcastMembers()
-                && peers.hazelcastMembers().stream().allMatch(liveness::isReachable);
-    }
-
-    /** Returns the connected members that Hazelcast lists, and that are not known to be fresh. */
-    public Stream<String> hazelcastMembersWithGroup() {
-        return peers.hazelcastMembers().stream().filter(id -> !fresh.containsKey(id));
-    }
-
-    public boolean isInOtherGroup(String id) {
-        return inOtherGroup.contains(id);
-    }
-
-    public boolean isInOtherGroupWithLeader(String id) {
-        return inWorkingGroup.contains(id);
     }
 
     /** Counts the other seats of a generation that are vacant, or whose voter matches. */

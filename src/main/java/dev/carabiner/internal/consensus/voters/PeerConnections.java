@@ -2,7 +2,6 @@ package dev.carabiner.internal.consensus.voters;
 
 import dev.carabiner.internal.base.binary.Format;
 import java.util.Collection;
-import java.util.List;
 import java.util.Optional;
 
 /** What a member knows of the others from its mesh connections. */
@@ -26,19 +25,6 @@ public interface PeerConnections {
 
     /** Whether this member has had time to find those that started before it. */
     boolean hasFinishedDiscovery();
-
-    /**
-     * Whether this member is connected to each one that Hazelcast lists, and that may be running.
-     * Always true where the mesh finds the members.
-     */
-    default boolean reachesHazelcastMembers() {
-        return true;
-    }
-
-    /** Returns the connected members that Hazelcast lists; none where the mesh finds the members. */
-    default List<String> hazelcastMembers() {
-        return List.of();
-    }
 
     /**
      * Whether this incarnation has ended: another one has taken its place, or its address refuses

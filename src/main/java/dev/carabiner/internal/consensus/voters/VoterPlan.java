@@ -5,11 +5,9 @@ import dev.carabiner.internal.consensus.state.Generation;
 /**
  * How many members should vote.
  *
- * @param seats how many voters a generation has: 3, 5 or 7
- * @param strict whether nothing is served with fewer seats. Otherwise one member may form a group
- *     alone, and continue alone when the others have ended
+ * @param seats how many voters a generation has: 1, 3, 5 or 7. Nothing is served with fewer seats
  */
-public record VoterPlan(int seats, boolean strict) {
+public record VoterPlan(int seats) {
     public int majority() {
         return seats / 2 + 1;
     }
@@ -21,11 +19,11 @@ public record VoterPlan(int seats, boolean strict) {
      * @param founders the number of those addresses; 0 if they are not known
      */
     public int neededToForm(int founders) {
-        return !strict ? 1 : Math.max(seats, founders - majority() + 1);
+        return Math.max(seats, founders - majority() + 1);
     }
 
     /** Whether a generation has too few voters to serve. */
     public boolean parks(Generation generation) {
-        return strict && generation.voters().size() < seats;
+        return generation.voters().size() < seats;
     }
 }

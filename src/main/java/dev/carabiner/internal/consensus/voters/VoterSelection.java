@@ -208,19 +208,17 @@ public final class VoterSelection {
                                 voter -> !voter.isGone() && voter.votingStatus() == VotingStatus.PREPARING_TO_LEAVE))
                 .flatMap(Function.identity())
                 .toList();
-        int seats = !plan.strict() && reachable.size() == 1 ? 1 : plan.seats();
+        int seats = plan.seats();
         if (reachable.size() <= seats / 2) {
             return reachable.subList(0, reachable.isEmpty() ? 0 : (reachable.size() - 1) / 2 * 2 + 1);
         }
         List<String> next = new ArrayList<>(reachable.subList(0, Math.min(seats, reachable.size())));
-        if (seats > 1) {
-            ids(
-                            voters,
-                            voter -> voter.votingStatus() == VotingStatus.STOPPING
-                                    || (voter.isGone() && voter.votingStatus() != VotingStatus.LEAVING))
-                    .limit(seats - next.size())
-                    .forEach(next::add);
-        }
+        ids(
+                        voters,
+                        voter -> voter.votingStatus() == VotingStatus.STOPPING
+                                || (voter.isGone() && voter.votingStatus() != VotingStatus.LEAVING))
+                .limit(seats - next.size())
+                .forEach(next::add);
         return Generation.withVacant(inPresentOrder(present, next), seats);
     }
 

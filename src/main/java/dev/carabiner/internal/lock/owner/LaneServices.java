@@ -81,7 +81,7 @@ public final class LaneServices {
         this.logContext = logContext;
         this.memory = new SoftMemory(
                 new TombstoneMemory(settings.limits().tombstoneBytes()), new WaitMemory(settings.waitBytes()));
-        this.replicated = settings.strict();
+        this.replicated = settings.replicated();
         this.coldStartGrace = settings.coldStartGrace();
         this.deadlines = new Deadlines(timers);
         this.groupCommit = new GroupCommit(
@@ -210,10 +210,10 @@ public final class LaneServices {
     }
 
     /**
-     * Whether a register survives the loss of a member. If not, it may roll back, so each claim
-     * raises the tokens.
+     * Whether a register has several voters. The only voter may come back from a backup or without
+     * its directory, and has no grace by default, so each claim raises the tokens.
      */
-    boolean isStrict() {
+    boolean isReplicated() {
         return replicated;
     }
 

@@ -324,7 +324,7 @@ final class ShardClaim {
             return;
         }
         ShardState next = Ownership.claim(
-                found, services.memberId(), !services.isStrict(), services.coldStartGrace(), services.now());
+                found, services.memberId(), !services.isReplicated(), services.coldStartGrace(), services.now());
         new Commit(services, register, bytes, next)
                 .run()
                 .otherwise(Optional.empty())

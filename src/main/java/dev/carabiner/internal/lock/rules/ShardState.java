@@ -80,7 +80,7 @@ public record ShardState(
     }
 
     /** Returns this state with full terms only, for a register that may lack renewals. */
-    public ShardState withoutCheckpoints() {
+    private ShardState withoutCheckpoints() {
         Map<LockName, List<HeldLease>> plain = new LinkedHashMap<>();
         leases.forEach((lock, held) -> plain.put(
                 lock,

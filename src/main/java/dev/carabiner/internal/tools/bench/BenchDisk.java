@@ -2,13 +2,11 @@ package dev.carabiner.internal.tools.bench;
 
 import dev.carabiner.internal.tools.bench.report.Figure;
 import dev.carabiner.internal.tools.bench.report.Sample;
+import dev.carabiner.internal.tools.demo.TemporaryFolder;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
@@ -19,23 +17,23 @@ final class BenchDisk implements AutoCloseable {
     /** About what a journal takes for one grant. */
     private static final int FRAME_BYTES = 256;
 
-    private final Path root;
+    private final TemporaryFolder root;
 
-    private BenchDisk(Path root) {
+    private BenchDisk(TemporaryFolder root) {
         this.root = root;
     }
 
     static BenchDisk in(Path parent) throws IOException {
-        return new BenchDisk(Files.createTempDirectory(parent.toAbsolutePath(), "carabiner-bench"));
+        return new BenchDisk(TemporaryFolder.in(parent, "carabiner-bench"));
     }
 
     Path newDirectory() throws IOException {
-        return Files.createTempDirectory(root, "data");
+        return Files.createTempDirectory(root.path(), "data");
     }
 
     /** Appends to a file and syncs it, again and again, and returns how long that takes each time. */
     Sample sync(Duration length) throws IOException {
-        Path path = Files.createTempFile(root, "sync", null);
+        Path path = Files.createTempFile(root.path(), "sync", null);
         try (FileChannel file = FileChannel.open(path, StandardOpenOption.APPEND, StandardOpenOption.DELETE_ON_CLOSE)) {
             ByteBuffer frame = ByteBuffer.allocate(FRAME_BYTES);
             long beganNanos = System.nanoTime();
@@ -54,20 +52,6 @@ final class BenchDisk implements AutoCloseable {
     /** Call this when the members have ended. */
     @Override
     public void close() throws IOException {
-        delete(root);
-    }
-
-    /** The servers of a peer may be deleting their own files at the same time. */
-    private static void delete(Path path) throws IOException {
-        if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
-            try (DirectoryStream<Path> entries = Files.newDirectoryStream(path)) {
-                for (Path entry : entries) {
-                    delete(entry);
-                }
-            } catch (NoSuchFileException gone) {
-                return;
-            }
-        }
-        Files.deleteIfExists(path);
+        root.close();
     }
 }

@@ -6,6 +6,7 @@ import io.vertx.core.Future;
 import io.vertx.core.VertxOptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,23 +20,34 @@ final class DemoCluster {
     static final int SIZE = 3;
 
     private final List<Carabiner> members;
+    private final TemporaryFolder data;
 
-    private DemoCluster(List<Carabiner> members) {
+    private DemoCluster(List<Carabiner> members, TemporaryFolder data) {
         this.members = members;
+        this.data = data;
     }
 
     /** Starts all members. Completes when each is in the ring. If one fails, closes the others. */
     static Future<DemoCluster> start() {
-        List<Future<Carabiner>> opening = openInTurn();
+        try {
+            TemporaryFolder data = TemporaryFolder.in(Path.of(System.getProperty("java.io.tmpdir")), "carabiner-demo");
+            return start(openInTurn(options(data.path())), data);
+        } catch (IOException failure) {
+            return Future.failedFuture(failure);
+        }
+    }
+
+    private static Future<DemoCluster> start(List<Future<Carabiner>> opening, TemporaryFolder data) {
         return Future.join(opening)
                 .compose(open -> Future.join(
                         opening.stream().map(member -> member.result().join()).toList()))
                 .map(joined ->
-                        new DemoCluster(opening.stream().map(Future::result).toList()))
+                        new DemoCluster(opening.stream().map(Future::result).toList(), data))
                 .recover(failure -> closeAll(opening.stream()
                                 .filter(Future::succeeded)
                                 .map(Future::result)
                                 .toList())
+                        .andThen(closed -> delete(data))
                         .transform(closed -> Future.failedFuture(failure)));
     }
 
@@ -43,10 +55,10 @@ final class DemoCluster {
      * If two members join Hazelcast at once, the first can get the news of the second before its own
      * admission. It then discards that news, and Hazelcast logs warnings until it has sent it again.
      */
-    private static List<Future<Carabiner>> openInTurn() {
+    private static List<Future<Carabiner>> openInTurn(List<CarabinerOptions> members) {
         List<Future<Carabiner>> opening = new ArrayList<>();
         Future<?> previous = Future.succeededFuture();
-        for (CarabinerOptions options : options()) {
+        for (CarabinerOptions options : members) {
             // On another thread, because Vert.x warns of an instance that is created on an event loop.
             Future<Carabiner> member = previous.compose(open -> Future.fromCompletionStage(
                             CompletableFuture.supplyAsync(() -> Carabiner.open(new VertxOptions(), options))))
@@ -57,13 +69,8 @@ final class DemoCluster {
         return opening;
     }
 
-    private static List<CarabinerOptions> options() {
-        int firstPort;
-        try {
-            firstPort = FreePorts.find(1).get(0);
-        } catch (IOException noPorts) {
-            throw new UncheckedIOException(noPorts);
-        }
+    private static List<CarabinerOptions> options(Path data) throws IOException {
+        int firstPort = FreePorts.find(1).get(0);
         // The HTTP port keeps its default, so that each member takes the next free one
         // from 8080 on.
         return IntStream.range(0, SIZE)
@@ -79,6 +86,8 @@ final class DemoCluster {
                                 Integer.toString(i == 0 ? firstPort : 0),
                                 "cluster.join",
                                 "127.0.0.1:" + firstPort,
+                                "data.dir",
+                                data.resolve("member-" + (i + 1)).toString(),
                                 "cluster.raft",
                                 Integer.toString(SIZE))))
                 .toList();
@@ -94,7 +103,16 @@ final class DemoCluster {
      * its gateways.
      */
     Future<Void> close() {
-        return closeAll(members);
+        return closeAll(members).andThen(closed -> delete(data));
+    }
+
+    /** Blocks, but only once the members have closed. */
+    private static void delete(TemporaryFolder data) {
+        try {
+            data.close();
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
     }
 
     private static Future<Void> closeAll(List<Carabiner> members) {

@@ -1944,11 +1944,9 @@ components:
         member: {$ref: '#/components/schemas/MemberName'}
         consistency:
           type: string
-          enum: [raft, dev]
+          enum: [raft]
           deprecated: true
-          description: |
-            `raft`: a grant always needs a quorum, and all guarantees hold. `dev`: one member may continue alone, so a lock
-            can be granted twice. Use `raft.state` and `raft.survives` instead.
+          description: A grant always needs a quorum. Use `raft.state` and `raft.survives` instead.
         members: {type: integer, format: int64, minimum: 0}
         raft:
           type: object
@@ -1956,7 +1954,7 @@ components:
           description: The Raft group that stores the registers.
           required: [mode, members, voters, missing, required, survives, state]
           properties:
-            mode: {type: string, enum: [auto, '3', '5', '7'], description: The setting `cluster.raft`.}
+            mode: {type: string, enum: [auto, '1', '3', '5', '7'], description: The setting `cluster.raft`.}
             members:
               type: integer
               minimum: 0
@@ -2009,8 +2007,8 @@ components:
             group:
               type: string
               description: |
-                Identifies the group of voters. A new group starts empty, or with the state of a member that continues
-                alone.
+                Identifies the group of voters. A new group starts empty, or with the state of one
+                surviving voter.
             generation:
               type: integer
               format: int64

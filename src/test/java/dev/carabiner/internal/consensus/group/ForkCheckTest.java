@@ -42,7 +42,7 @@ class ForkCheckTest {
         var restart = new RestartCheck("a", new OtherMembers("a", contacts, sender), sender, false, 0);
         var floor =
                 new TokenFloor(new PendingOperations(time, (id, operation) -> Optional.of("b"), 0), Tokens.NONE, time);
-        var recovery = new OutageRecovery(new VoterPlan(3, true), environment, floor);
+        var recovery = new OutageRecovery(new VoterPlan(3), environment, floor);
         var generations = new GenerationTracker("a");
         assertThat(generations.follow(PRESENT)).isTrue();
 

@@ -45,14 +45,14 @@ class JoiningTest {
 
     @Test
     void member_besideOneThatSaysNothing_waits() {
-        joining(new VoterPlan(3, false)).tick(VotingStatus.ELIGIBLE, new GenerationTracker("a"));
+        joining(new VoterPlan(1)).tick(VotingStatus.ELIGIBLE, new GenerationTracker("a"));
 
         assertThat(formed).isEmpty();
     }
 
     @Test
     void member_besideOneThatNeverVotes_beginsAlone() {
-        Joining joining = joining(new VoterPlan(3, false));
+        Joining joining = joining(new VoterPlan(1));
         joining.receive("b", new Packet.Fresh(false, 0, List.of(), "", 0), Optional.empty());
         joining.tick(VotingStatus.ELIGIBLE, new GenerationTracker("a"));
 
@@ -63,7 +63,7 @@ class JoiningTest {
     /** Members that all know one address only would not find each other. */
     @Test
     void member_thatHearsOfOthers_connectsToThem() {
-        joining(new VoterPlan(3, true))
+        joining(new VoterPlan(3))
                 .receive("b", new Packet.Fresh(true, 0, List.of("a", "c"), "", 0), Optional.empty());
 
         assertThat(met).containsExactly("c");

@@ -19,8 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class RaftReportTest {
-    private static final VoterPlan STRICT = new VoterPlan(3, true);
-    private static final VoterPlan LAX = new VoterPlan(3, false);
+    private static final VoterPlan STRICT = new VoterPlan(3);
+    private static final VoterPlan LAX = new VoterPlan(1);
     private static final String A = "a@10.0.0.1:5901";
     private static final String B = "b@10.0.0.2:5901";
     private static final String C = "c@10.0.0.3:5901";
@@ -301,7 +301,7 @@ class RaftReportTest {
 
     @Test
     void loss_thatTheDirectoriesCannotEnd_doesNotPromiseThat() {
-        assertThat(status(new VoterPlan(5, true), List.of(X, Y, A, B, C), "", X).explanation())
+        assertThat(status(new VoterPlan(5), List.of(X, Y, A, B, C), "", X).explanation())
                 .contains("Waiting for 10.0.0.1:5901, 10.0.0.2:5901, 10.0.0.3:5901, y.", "with empty data directories")
                 .doesNotContain("on disk");
     }

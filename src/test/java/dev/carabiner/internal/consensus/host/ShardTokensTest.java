@@ -2,13 +2,10 @@ package dev.carabiner.internal.consensus.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.lock.messages.ShardStateCodec;
-import dev.carabiner.internal.lock.rules.HeldLease;
 import dev.carabiner.internal.lock.rules.LockLimits;
 import dev.carabiner.internal.lock.rules.ShardState;
 import dev.carabiner.internal.lock.service.LockTestCluster;
-import dev.carabiner.internal.values.FencingToken;
 import dev.carabiner.internal.values.Grant;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -97,20 +94,5 @@ class ShardTokensTest {
         long unused = raise(true);
 
         assertThat(cluster.register.state().remainingMillis()).isEmpty();
-    }
-
-    @Test
-    void withoutCheckpoints_givesALeaseItsFullTerm() {
-        FencingToken token = new FencingToken(7);
-        HeldLease lease = new HeldLease(LockTestCluster.request("a"), token, 10_000, 0, List.of(), 0, 20);
-        ShardState state = new ShardState(
-                1, Optional.of("m"), "m:1", token, Map.of(LockTestCluster.LOCK, List.of(lease)), Map.of());
-
-        Buffer plain = new ShardTokens()
-                .withoutCheckpoints("shard/0", ShardStateCodec.encode(state, Format.NEWEST))
-                .orElseThrow();
-
-        assertThat(ShardStateCodec.decode(plain).leases().get(LockTestCluster.LOCK))
-                .containsExactly(new HeldLease(lease.request(), token, 10_000, 0, List.of()));
     }
 }

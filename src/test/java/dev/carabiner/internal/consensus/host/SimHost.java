@@ -47,17 +47,13 @@ public final class SimHost {
         }
 
         public static Settings of(List<String> join, VoterPlan plan) {
-            Settings settings = new Settings(Map.of(
+            return new Settings(Map.of(
                     "cluster.host",
                     "simulated",
                     "cluster.join",
                     String.join(",", join),
                     "cluster.raft",
-                    plan.strict() ? Integer.toString(plan.seats()) : "auto"));
-            if (settings.options().cluster().isStrict() != plan.strict()) {
-                throw new IllegalArgumentException("join: " + join + " (expected: a list that allows " + plan + ")");
-            }
-            return settings;
+                    Integer.toString(plan.seats())));
         }
 
         public Settings with(String key, Object value) {

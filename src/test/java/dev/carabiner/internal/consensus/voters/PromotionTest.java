@@ -65,7 +65,7 @@ class PromotionTest {
                         id, random.nextBoolean(), new Location(id, "h" + random.nextInt(7), "z" + random.nextInt(3))));
                 priorities.put(id, random.nextInt(3));
             }
-            VoterPlan plan = new VoterPlan(random.nextBoolean() ? 3 : 5, true);
+            VoterPlan plan = new VoterPlan(random.nextBoolean() ? 3 : 5);
             List<Set<String>> chosen = new ArrayList<>();
             Optional<List<String>> next = Optional.of(ids(members).subList(0, plan.seats()));
             while (next.isPresent()) {

@@ -13,8 +13,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class VoterSelectionTest {
-    private static final VoterPlan THREE = new VoterPlan(3, true);
-    private static final VoterPlan FOLLOWS = new VoterPlan(3, false);
+    private static final VoterPlan THREE = new VoterPlan(3);
+    private static final VoterPlan FOLLOWS = new VoterPlan(1);
 
     private static Candidate here(String id, int seconds) {
         return member(id, true, seconds, VotingStatus.ELIGIBLE);

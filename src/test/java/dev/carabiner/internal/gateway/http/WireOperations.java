@@ -172,7 +172,6 @@ public final class WireOperations implements Operations {
                                 3,
                                 new ClusterDocument.Raft(
                                         "3",
-                                        true,
                                         3,
                                         List.of("node-1", "node-2", "node-3"),
                                         List.of("node-1", "node-2"),
