@@ -3,6 +3,7 @@ package dev.carabiner.released;
 import static dev.carabiner.cluster.TestCluster.await;
 import static dev.carabiner.cluster.TestCluster.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.carabiner.Carabiner;
 import dev.carabiner.ChildProcess;
@@ -103,14 +104,38 @@ final class StoredClusterIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"one-unnamed, 127.0.0.1:7901", "one-from-format-1, one"})
-    void loneMember_asTheOnlyVoter_hasItsNameLeasesAndCounters(String cluster, String name) throws Exception {
+    @CsvSource({
+        "one-unnamed, a, 127.0.0.1:7901",
+        "one-from-format-1, a, one",
+        "two-auto-stopped, b, b",
+        "three-stopped, c, c"
+    })
+    void directory_withTheOnlySeat_resumesAsTheOnlyVoter_underItsName(String cluster, String directory, String name)
+            throws Exception {
         copy(cluster, NAMES);
 
-        members.add(await(Carabiner.join(new VertxOptions(), onlyVoter("a"))));
+        members.add(await(Carabiner.join(new VertxOptions(), onlyVoter(directory))));
 
         assertThat(members.get(0).name()).isEqualTo(name);
         assertContents(cluster, members.get(0));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "three-stopped, a",
+        "three-stopped, b",
+        "two-auto-stopped, a",
+        "two-auto-killed, a",
+        "two-auto-one-in-memory, a"
+    })
+    void directory_thatNamesAnotherVoter_isRefusedAsTheOnlyVoter_andStaysAsItIs(String cluster, String name)
+            throws Exception {
+        copy(cluster, NAMES);
+
+        assertThatThrownBy(() -> members.add(await(Carabiner.join(new VertxOptions(), onlyVoter(name)))))
+                .hasMessageContaining("cluster.raft: 3");
+
+        assertThat(folder.resolve(name).resolve("journal")).hasSameBinaryContentAs(journal(cluster, name));
     }
 
     @Test
@@ -159,7 +184,7 @@ final class StoredClusterIT {
 
     private CarabinerOptions onlyVoter(String directory) {
         return STORED.with(
-                Map.of("data.dir", folder.resolve(directory).toString(), "cluster.meshPort", "0"));
+                Map.of("data.dir", folder.resolve(directory).toString(), "cluster.raft", "1", "cluster.meshPort", "0"));
     }
 
     private static String survivor(HttpMember member) {
@@ -180,7 +205,7 @@ final class StoredClusterIT {
         }
         assertThat(found).isEqualTo(Files.readAllLines(RECORDED.resolve(cluster).resolve("contents.txt")));
 
-        // Each shard has tokens of its own, so this takes a further lease of each lock that has room for one.
+        // Each shard has tokens of its own, so one lock is not enough.
         LockOptions shared = LockOptions.defaults().shared();
         for (String lock : List.of("catalog", "released", "late")) {
             assertThat(await(member.locks().acquire(lock, shared)).token())
