@@ -7,9 +7,7 @@ import dev.carabiner.internal.ports.StopReason;
 import dev.carabiner.internal.vertx.Contexts;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import java.util.List;
 import java.util.UUID;
-import java.util.stream.Stream;
 
 /** Watches over Hazelcast from the admission of this member until it leaves. */
 final class JoinedCluster implements AutoCloseable {
@@ -23,7 +21,7 @@ final class JoinedCluster implements AutoCloseable {
     private final Promise<StopReason> stopped;
     private final Ending ending;
     private final UUID listener;
-    private final List<UUID> memberListeners;
+    private final UUID memberListener;
     private volatile Runnable merged = () -> {};
     private volatile boolean leaving;
 
@@ -47,10 +45,8 @@ final class JoinedCluster implements AutoCloseable {
         this.stopped = stopped;
         this.ending = ending;
         this.listener = hazelcast.getLifecycleService().addLifecycleListener(this::lifecycleChanged);
-        this.memberListeners = Stream.of(new ExpelLimit(hazelcast.getConfig()), new MapSettings(hazelcast.getConfig()))
-                .map(hazelcast.getCluster()::addMembershipListener)
-                .toList();
-        Contexts.create(vertx).runOnContext(now -> vertx.setPeriodic(CHECK_INTERVAL_MILLIS, this::checkForSilentEnd));
+        this.memberListener = hazelcast.getCluster().addMembershipListener(new ExpelLimit(hazelcast.getConfig()));
+        Contexts.create(vertx).runOnContext(now -> vertx.setPeriodic(CHECK_INTERVAL_MILLIS, this::check));
     }
 
     /** Sets what runs when this member has joined the other side of a split, and may stay. */
@@ -58,19 +54,18 @@ final class JoinedCluster implements AutoCloseable {
         merged = action;
     }
 
-    /**
-     * Terminates Hazelcast in order if it has ended silently. Only then does it notify its
-     * listeners, and release the instance.
-     */
-    private void checkForSilentEnd(long timer) {
+    private void check(long timer) {
         if (leaving || stopped.future().isComplete()) {
             vertx.cancelTimer(timer);
         } else if (HazelcastNode.hasEndedSilently(hazelcast)) {
             vertx.cancelTimer(timer);
+            // Only then does Hazelcast notify its listeners, and release the instance.
             var unused = vertx.executeBlocking(() -> {
                 hazelcast.getLifecycleService().terminate();
                 return "ended";
             });
+        } else {
+            admission.displacement().ifPresent(reason -> stop("stopping", reason));
         }
     }
 
@@ -78,15 +73,15 @@ final class JoinedCluster implements AutoCloseable {
         if (event.getState() == LifecycleState.MERGED) {
             // After a split this member has joined the larger side as a newcomer, so the checks of
             // the start apply again.
-            admission.refusal().ifPresentOrElse(this::stop, merged);
+            admission.refusal().ifPresentOrElse(reason -> stop("stopping after a merge", reason), merged);
         } else if (event.getState() == LifecycleState.SHUTDOWN && !leaving) {
             stopped.tryComplete(StopReason.needsNewIncarnation("Hazelcast has stopped; its log says why"));
             ending.listener().run();
         }
     }
 
-    private void stop(String reason) {
-        LOG.log(System.Logger.Level.ERROR, "stopping after a merge: {0}", reason);
+    private void stop(String headline, String reason) {
+        LOG.log(System.Logger.Level.ERROR, "{0}: {1}", headline, reason);
         stopped.tryComplete(StopReason.needsNewProcess(reason));
         if (!ending.endsHazelcast()) {
             ending.listener().run();
@@ -105,7 +100,7 @@ final class JoinedCluster implements AutoCloseable {
         leaving = true;
         if (!ending.endsHazelcast() && hazelcast.getLifecycleService().isRunning()) {
             hazelcast.getLifecycleService().removeLifecycleListener(listener);
-            memberListeners.forEach(hazelcast.getCluster()::removeMembershipListener);
+            hazelcast.getCluster().removeMembershipListener(memberListener);
         }
     }
 }

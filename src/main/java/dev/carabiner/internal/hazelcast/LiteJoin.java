@@ -59,7 +59,7 @@ final class LiteJoin implements HazelcastInstanceAware, LifecycleListener {
     }
 
     /** Whether the member holds partitions, or will once it is connected. */
-    static boolean takesPartitions(Member member) {
+    private static boolean takesPartitions(Member member) {
         return !member.isLiteMember() || awaitsPromotion(member);
     }
 

@@ -1,70 +1,87 @@
 package dev.carabiner.internal.hazelcast;
 
-import com.hazelcast.cluster.InitialMembershipEvent;
-import com.hazelcast.cluster.InitialMembershipListener;
 import com.hazelcast.cluster.Member;
-import com.hazelcast.cluster.MembershipEvent;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.MapConfig;
+import com.hazelcast.core.HazelcastInstance;
+import dev.carabiner.config.CarabinerOptions;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
- * Warns of members that lack the settings of this one's maps, as {@code carabiner node} does. Each
- * member holds a part of every map, and applies only its own settings to it. So each one publishes
- * which maps it has settings for.
+ * Keeps nodes apart from applications whose maps have settings. Each member holds a part of every
+ * map, and applies only its own settings to it. A node can have none, and neither can a member from
+ * {@code Carabiner.join}, which counts as a node here.
+ *
+ * <p>The applications leave, also those that came first, so that nodes can return to their quorum.
+ * Only a voter with settings that is older than all nodes makes the nodes leave instead. Applications
+ * are not compared with each other, because they differ during an update that adds a setting.
  */
-final class MapSettings implements InitialMembershipListener {
-    private static final String ATTRIBUTE = "carabiner.maps";
-    private static final System.Logger LOG = System.getLogger(MapSettings.class.getName());
+final class MapSettings {
+    /** The names of the maps that have settings, one on each line. */
+    private static final String MAPS = "carabiner.maps";
 
-    private final List<String> own;
+    /** Marks nodes, and members with settings that may vote. The oldest of them decides which kind stays. */
+    private static final String RANK = "carabiner.maps.rank";
 
-    MapSettings(Config config) {
-        this.own = configuredIn(config);
+    private static final String NODE = "node";
+    private static final String VOTER = "voter";
+
+    private final boolean node;
+    private final String maps;
+
+    MapSettings(HazelcastInstance hazelcast) {
+        Member self = hazelcast.getCluster().getLocalMember();
+        this.node = isNode(self);
+        // A Hazelcast that the application has started publishes nothing.
+        this.maps = Optional.ofNullable(self.getAttribute(MAPS)).orElseGet(() -> configuredIn(hazelcast.getConfig()));
     }
 
-    static void publish(Config config) {
-        config.getMemberAttributeConfig().setAttribute(ATTRIBUTE, String.join("\n", configuredIn(config)));
+    static void publish(Config config, CarabinerOptions options, boolean node) {
+        String maps = configuredIn(config);
+        config.getMemberAttributeConfig().setAttribute(MAPS, maps);
+        if (node || (!maps.isEmpty() && options.cluster().vote())) {
+            config.getMemberAttributeConfig().setAttribute(RANK, node ? NODE : VOTER);
+        }
     }
 
-    private static List<String> configuredIn(Config config) {
+    /** Whether a member that joins later can make this one leave. */
+    boolean hasAny() {
+        return !maps.isEmpty();
+    }
+
+    /**
+     * Returns why this member must leave; empty if it may stay.
+     *
+     * @param members oldest first
+     */
+    Optional<String> refusal(List<Member> members) {
+        return members.stream()
+                .filter(member -> member.getAttribute(RANK) != null)
+                .findFirst()
+                .filter(first -> isNode(first) ? hasAny() : node)
+                .map(first -> node
+                        ? refusal(first.getAttribute(MAPS), SharedSettings.shown(first), "this member")
+                        : refusal(maps, "this member", SharedSettings.shown(first)));
+    }
+
+    private static String refusal(String maps, String application, String node) {
+        return "maps with settings: " + maps.lines().toList() + " on " + application + " (expected: none, because "
+                + node + " is a node or comes from Carabiner.join, and would hold entries without their time to live,"
+                + " eviction or backups). Remove the settings, or give the application remote.members and a"
+                + " cluster.name of its own";
+    }
+
+    private static boolean isNode(Member member) {
+        return NODE.equals(member.getAttribute(RANK));
+    }
+
+    private static String configuredIn(Config config) {
         return config.getMapConfigs().values().stream()
                 .filter(map -> !map.getName().startsWith("__") && !map.equals(new MapConfig(map.getName())))
                 .map(MapConfig::getName)
                 .sorted()
-                .toList();
-    }
-
-    @Override
-    public void init(InitialMembershipEvent event) {
-        event.getMembers().forEach(this::compare);
-    }
-
-    @Override
-    public void memberAdded(MembershipEvent event) {
-        compare(event.getMember());
-    }
-
-    @Override
-    public void memberRemoved(MembershipEvent event) {}
-
-    private void compare(Member other) {
-        String published = other.getAttribute(ATTRIBUTE);
-        // Members of 0.4.0, and a Hazelcast that an application has started, publish nothing.
-        if (published == null || other.localMember() || !LiteJoin.takesPartitions(other)) {
-            return;
-        }
-        List<String> lacking = own.stream()
-                .filter(map -> published.lines().noneMatch(map::equals))
-                .toList();
-        if (!lacking.isEmpty()) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "{0} holds a part of the maps {1} without their settings, such as a time to live or backups"
-                            + " (expected: the same Hazelcast configuration on all members; to keep nodes out of"
-                            + " this cluster, use remote.members)",
-                    SharedSettings.shown(other),
-                    lacking);
-        }
+                .collect(Collectors.joining("\n"));
     }
 }

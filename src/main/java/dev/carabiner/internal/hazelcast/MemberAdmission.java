@@ -3,6 +3,7 @@ package dev.carabiner.internal.hazelcast;
 import com.hazelcast.cluster.Cluster;
 import com.hazelcast.cluster.Member;
 import com.hazelcast.config.Config;
+import com.hazelcast.core.HazelcastInstance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +11,7 @@ import java.util.Optional;
 /**
  * Compares the settings of a newcomer with those of the members that joined before it. If they
  * differ, the newcomer leaves again. Of two that differ exactly one leaves, for Hazelcast orders
- * all members.
+ * all members. {@link MapSettings} has a rule of its own.
  */
 final class MemberAdmission {
     /** The attribute with the id of the member. Other participants of the cluster have none. */
@@ -18,10 +19,12 @@ final class MemberAdmission {
 
     private final Cluster cluster;
     private final SharedSettings settings;
+    private final MapSettings maps;
 
-    MemberAdmission(Cluster cluster, SharedSettings settings) {
-        this.cluster = cluster;
+    MemberAdmission(HazelcastInstance hazelcast, SharedSettings settings) {
+        this.cluster = hazelcast.getCluster();
         this.settings = settings;
+        this.maps = new MapSettings(hazelcast);
     }
 
     /**
@@ -33,7 +36,6 @@ final class MemberAdmission {
         config.getMemberAttributeConfig().setAttribute(ID_ATTRIBUTE, memberId);
         settings.writeTo(config);
         ExpelLimit.publish(config);
-        MapSettings.publish(config);
     }
 
     /** Returns why this member must leave; empty if it may stay. */
@@ -47,6 +49,18 @@ final class MemberAdmission {
                 elders.add(member);
             }
         }
-        return settings.refusal(elders);
+        return settings.refusal(elders).or(this::refusalOfMaps);
+    }
+
+    /** Returns why this member must leave although it was admitted: a node has joined its maps. */
+    Optional<String> displacement() {
+        return maps.hasAny() ? refusalOfMaps() : Optional.empty();
+    }
+
+    /** Ignores members that differ in other settings, because those are about to leave. */
+    private Optional<String> refusalOfMaps() {
+        return maps.refusal(cluster.getMembers().stream()
+                .filter(member -> settings.refusal(List.of(member)).isEmpty())
+                .toList());
     }
 }

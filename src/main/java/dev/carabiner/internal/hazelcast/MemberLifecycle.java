@@ -163,7 +163,7 @@ final class MemberLifecycle {
 
     private Future<Void> admit() {
         HazelcastInstance hazelcast = manager.getHazelcastInstance();
-        MemberAdmission admission = new MemberAdmission(hazelcast.getCluster(), setup.settings());
+        MemberAdmission admission = new MemberAdmission(hazelcast, setup.settings());
         Optional<String> refusal = admission.refusal();
         if (refusal.isPresent()) {
             return refuse(refusal.get());

@@ -6,7 +6,6 @@ import static dev.carabiner.cluster.TestCluster.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.hazelcast.config.MapConfig;
 import dev.carabiner.Warnings;
 import dev.carabiner.client.ClientHealth;
 import dev.carabiner.client.ClientHealth.Status;
@@ -88,22 +87,6 @@ final class DropInTroubleIT {
                 () -> await(manager.checkHealth()).status() == Status.UP);
         await(ours.close());
         assertThat(await(manager.checkHealth()).status()).isEqualTo(Status.DOWN);
-    }
-
-    @Test
-    void member_withSettingsForAMap_warnsOfThoseWithout() {
-        for (int index = 0; index < 2; index++) {
-            CarabinerClusterManager manager = applications.manager(index, Map.of());
-            manager.getConfig()
-                    .addMapConfig(new MapConfig("carts").setTimeToLiveSeconds(2))
-                    .addMapConfig(new MapConfig("plain"));
-            applications.start(manager);
-        }
-        applications.start(applications.manager(2, Map.of()));
-
-        awaitUntil("two warnings", () -> warnings.with("without their settings").size() == 2);
-        assertThat(warnings.with("without their settings"))
-                .allMatch(line -> line.contains(applications.port(2) + " holds a part of the maps [carts] "));
     }
 
     @ParameterizedTest

@@ -8,10 +8,8 @@ import com.hazelcast.cluster.ClusterState;
 import com.hazelcast.cluster.Member;
 import com.hazelcast.cluster.MembershipAdapter;
 import com.hazelcast.cluster.MembershipEvent;
-import com.hazelcast.config.MapConfig;
 import com.hazelcast.core.HazelcastInstance;
 import dev.carabiner.Carabiner;
-import dev.carabiner.Warnings;
 import dev.carabiner.cluster.CarabinerClusterManager;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -30,9 +28,6 @@ final class LiteJoinIT {
 
     @AutoClose
     private final HazelcastApplications applications = new HazelcastApplications();
-
-    @AutoClose
-    private final Warnings warnings = Warnings.open();
 
     @Test
     void join_asALiteMember_isOnlyForAnApplicationWithoutAConfigOfItsOwn() {
@@ -54,17 +49,6 @@ final class LiteJoinIT {
 
         awaitUntil("three events", () -> joined.size() == 3);
         assertThat(joined).map(Member::isLiteMember).containsExactly(true, false, false);
-    }
-
-    @Test
-    void member_withSettingsForAMap_warnsOfAnApplicationThatJoinsWithout() {
-        CarabinerClusterManager manager = withPassedConfig();
-        manager.getConfig().addMapConfig(new MapConfig("carts").setTimeToLiveSeconds(2));
-        applications.start(manager);
-
-        applications.start(members.manager(Map.of()));
-
-        awaitUntil("a warning", () -> warnings.with("the maps [carts] without").size() == 1);
     }
 
     @Test

@@ -44,7 +44,7 @@ final class LockHolder {
         return ChildProcess.start(directory, builder);
     }
 
-    private static String variable(String key) {
+    static String variable(String key) {
         return "CARABINER_" + key.replaceAll("([A-Z])", "_$1").replace('.', '_').toUpperCase(Locale.ROOT);
     }
 
