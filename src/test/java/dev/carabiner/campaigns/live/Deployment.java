@@ -5,12 +5,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * The pods of one application, and in remote mode its three nodes. DNS lists a pod from before its
@@ -45,6 +47,10 @@ final class Deployment implements AutoCloseable {
         this.template = new PodTemplate(mode, directory, mode == PodMode.REMOTE ? cluster.members() : List.of());
     }
 
+    PodMode mode() {
+        return template.mode();
+    }
+
     Namespaces network() {
         return network;
     }
@@ -63,9 +69,12 @@ final class Deployment implements AutoCloseable {
         new SlowStatus(nodes(), new MemberGateway()).awaitWhole();
     }
 
-    /** The pods that should run, oldest first. */
+    /** The pods that should run, by their ordinals. In a Deployment, the oldest is first. */
     List<Pod> pods() {
-        return started.stream().filter(Pod::isWanted).toList();
+        return started.stream()
+                .filter(Pod::isWanted)
+                .sorted(Comparator.comparingInt(Pod::ordinal))
+                .toList();
     }
 
     /** The histories of all pods, also of those that have ended. */
@@ -73,7 +82,7 @@ final class Deployment implements AutoCloseable {
         return started.stream().map(Pod::history).toList();
     }
 
-    /** Starts the missing pods at once, or terminates the newest, and waits until all work. */
+    /** Starts the missing pods at once, or terminates the last ones, and waits until all work. */
     void scaleTo(int replicas) throws IOException {
         List<Pod> pods = pods();
         Pod.terminate(pods.stream().skip(replicas).toList());
@@ -85,22 +94,47 @@ final class Deployment implements AutoCloseable {
 
     /** Brings DNS up to date, and starts a pod in each of these namespaces, with these flags for its JVM. */
     void start(List<Integer> namespaces, String... flags) throws IOException {
-        template.publish(Stream.concat(
-                pods().stream().map(Pod::host), namespaces.stream().map(network::host)));
-        for (int number : namespaces) {
-            started.add(template.start(network, number, List.of(flags)));
+        Map<Integer, String> hosts = new TreeMap<>();
+        pods().forEach(pod -> hosts.put(pod.ordinal(), pod.host()));
+        // A StatefulSet fills the gaps among its names. A Deployment uses no name twice.
+        int[] ordinals = IntStream.iterate(mode() == PodMode.STATEFUL ? 0 : started.size(), ordinal -> ordinal + 1)
+                .filter(ordinal -> !hosts.containsKey(ordinal))
+                .limit(namespaces.size())
+                .toArray();
+        for (int i = 0; i < ordinals.length; i++) {
+            hosts.put(ordinals[i], network.host(namespaces.get(i)));
+        }
+        template.publish(hosts);
+        for (int i = 0; i < ordinals.length; i++) {
+            started.add(template.start(network, namespaces.get(i), ordinals[i], List.of(flags)));
         }
     }
 
-    /** Waits until every pod has done new work with locks and the counter. */
+    /** Waits until every pod has done new work with locks and the counter, and in the StatefulSet with entities. */
     void awaitWork() {
         long nowNanos = System.nanoTime();
         awaitEach("work", pod -> pod.hasWorkedSince(nowNanos));
+        if (mode() == PodMode.STATEFUL) {
+            awaitEach("replies of entities", pod -> pod.callsSince(Kind.SERVED, nowNanos) > 0);
+        }
+    }
+
+    /** Waits until every pod has started its verticle, which is all that a readiness probe sees. */
+    void awaitReadiness() {
+        awaitEach("entries", pod -> pod.history().all(Kind.STORED).findAny().isPresent());
+    }
+
+    /** @throws AssertionError if a pod of the StatefulSet votes that is not among the first three */
+    void checkVoters() throws IOException {
+        List<String> voters = template.votersOf(network, pods().get(0));
+        if (!IntStream.range(0, 3).mapToObj(PodTemplate::name).toList().containsAll(voters)) {
+            throw new AssertionError("voters: " + voters + " (expected: only the first three pods)");
+        }
     }
 
     /** Waits until every pod has stored its entries in the shared map, and has then counted all entries. */
     void awaitMap() {
-        awaitEach("entries", pod -> pod.history().all(Kind.STORED).findAny().isPresent());
+        awaitReadiness();
         long nowNanos = System.nanoTime();
         awaitEach("call of the map", pod -> pod.callsSince(Kind.FOUND, nowNanos) > 0);
     }

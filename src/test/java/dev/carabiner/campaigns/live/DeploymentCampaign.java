@@ -18,18 +18,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs a Vert.x application as a Deployment of Kubernetes does: as pods without volumes, found by
- * DNS, with a new address at each start. With Carabiner, it scales from 3 to 10 three times, and a
- * rolling update must keep the shared map. Not part of the build: run it as root with
- * {@code -Dit.test=DeploymentCampaign}. It writes {@code report.md} in {@code target/deployment/events}
- * and {@code target/deployment/starts} row by row, and leaves the logs of the pods beside it.
+ * Runs a Vert.x application as Kubernetes does: as pods that DNS finds, with a new address at each
+ * start. No lock may have two holders, no count may repeat, and a rolling update must keep the shared
+ * map. Not part of the build: run it as root with {@code -Dit.test=DeploymentCampaign}. It writes
+ * {@code target/deployment/report.md} row by row, and leaves the logs of the pods beside it.
  *
  * <p>Its properties begin with {@code carabiner.deployment}:
  *
  * <ul>
- *   <li>{@code .modes=bare,remote}: patterns for the names in {@link PodMode} (all)
+ *   <li>{@code .modes=remote,stateful}: patterns for the names in {@link PodMode} (all)
  *   <li>{@code .rows=start,cut_.*}: patterns for the names in {@link DeploymentEvent} (all)
- *   <li>{@code .starts=N}: the number of starts beside a busy core, which ignore the other two (20)
  * </ul>
  */
 @Tag("alone")
@@ -41,6 +39,7 @@ final class DeploymentCampaign {
     static void requirePrograms() {
         Programs.require("ip");
         Programs.require("nft");
+        Programs.require("curl");
     }
 
     @AfterEach
@@ -51,38 +50,16 @@ final class DeploymentCampaign {
 
     @Test
     void events_inEachMode_keepItsPromises() throws IOException {
-        Path report = beginReport("events");
+        Path folder = Files.createDirectories(Path.of("target", "deployment").toAbsolutePath());
+        Path report = Files.writeString(folder.resolve("report.md"), DeploymentTrial.TABLE_HEAD);
         for (PodMode mode : selected("modes", PodMode.values())) {
             for (DeploymentEvent event : selected("rows", DeploymentEvent.values())) {
-                for (int time = 0; event.isInTableOf(mode) && time < event.timesIn(mode); time++) {
+                if (event.isInTableOf(mode)) {
                     play(mode, event, report);
                 }
             }
             endDeployment();
         }
-    }
-
-    @Test
-    void starts_ofTheBareLineBesideABusyCore_areClean() throws IOException {
-        Path report = beginReport("starts");
-        int starts = Integer.getInteger("carabiner.deployment.starts", 20);
-        Thread busy = new Thread(DeploymentCampaign::spin, "busy-core");
-        busy.start();
-        try {
-            for (int start = 0; start < starts; start++) {
-                endDeployment();
-                play(PodMode.BARE, DeploymentEvent.START, report);
-            }
-            play(PodMode.BARE, DeploymentEvent.TO_EIGHT, report);
-        } finally {
-            busy.interrupt();
-        }
-    }
-
-    private static Path beginReport(String name) throws IOException {
-        Path folder =
-                Files.createDirectories(Path.of("target", "deployment", name).toAbsolutePath());
-        return Files.writeString(folder.resolve("report.md"), DeploymentTrial.TABLE_HEAD);
     }
 
     private static <E extends Enum<E>> List<E> selected(String property, E[] all) {
@@ -105,16 +82,14 @@ final class DeploymentCampaign {
         DeploymentTrial trial = new DeploymentTrial(deployment, event);
         trial.play();
 
-        String row = trial.row(mode);
+        String row = trial.row();
         System.out.print(row);
         Files.writeString(report, row, StandardOpenOption.APPEND);
         softly.assertThat(trial.hasWorked()).as("every pod works: %s", row).isTrue();
-        if (event.mustBeCleanIn(mode)) {
-            softly.assertThat(trial.isClean())
-                    .as("one holder, and a counter that only rises: %s", row)
-                    .isTrue();
-        }
-        if (event.mustKeepEntriesIn(mode)) {
+        softly.assertThat(trial.isClean())
+                .as("one holder, and a counter that only rises: %s", row)
+                .isTrue();
+        if (event.mustKeepEntries()) {
             softly.assertThat(trial.lostEntries())
                     .as("lost entries of the shared map: %s", row)
                     .isZero();
@@ -128,12 +103,6 @@ final class DeploymentCampaign {
         if (deployment != null) {
             deployment.close();
             deployment = null;
-        }
-    }
-
-    private static void spin() {
-        while (!Thread.currentThread().isInterrupted()) {
-            Thread.onSpinWait();
         }
     }
 }

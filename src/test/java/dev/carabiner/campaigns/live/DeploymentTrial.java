@@ -72,12 +72,12 @@ final class DeploymentTrial {
         return !hasWorked() || !commonView || !isClean() || check.hazelcastWasSplit();
     }
 
-    String row(PodMode mode) {
+    String row() {
         Duration took = Duration.ofNanos(System.nanoTime() - beganNanos);
         return String.format(
                 Locale.ROOT,
                 "| %s | %s | %d | %d | %d | %.1f | %.1f | %s | %s | %s | %tT | %d | %s |%n",
-                mode.name().toLowerCase(Locale.ROOT),
+                deployment.mode().name().toLowerCase(Locale.ROOT),
                 event.description(),
                 check.doubleGrants(),
                 check.repeatedCounts(),

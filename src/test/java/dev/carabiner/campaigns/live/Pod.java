@@ -16,6 +16,7 @@ final class Pod {
 
     private static final int CALLS_AS_PROOF = 5;
 
+    private final int ordinal;
     private final int number;
     private final String host;
     private final ChildProcess child;
@@ -24,10 +25,16 @@ final class Pod {
     private final List<PodEvent> events = new ArrayList<>();
     private OptionalLong endNanos = OptionalLong.empty();
 
-    Pod(int number, String host, ChildProcess child) {
+    Pod(int ordinal, int number, String host, ChildProcess child) {
+        this.ordinal = ordinal;
         this.number = number;
         this.host = host;
         this.child = child;
+    }
+
+    /** The number in its name. In a StatefulSet, its successor has the same. */
+    int ordinal() {
+        return ordinal;
     }
 
     /** The number of its namespace. */

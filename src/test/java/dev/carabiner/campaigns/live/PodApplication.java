@@ -1,25 +1,34 @@
 package dev.carabiner.campaigns.live;
 
 import com.hazelcast.core.Hazelcast;
+import dev.carabiner.Carabiner;
+import dev.carabiner.EntityOptions;
+import dev.carabiner.EntityType;
+import dev.carabiner.TypedEntities;
+import dev.carabiner.TypedEntity;
 import dev.carabiner.campaigns.live.PodEvent.Kind;
 import dev.carabiner.cluster.CarabinerClusterManager;
+import dev.carabiner.config.CarabinerOptions;
+import io.vertx.core.CompositeFuture;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
 import io.vertx.core.shareddata.AsyncMap;
 import io.vertx.core.shareddata.Counter;
 import io.vertx.core.shareddata.Lock;
-import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * An ordinary clustered Vert.x application, with one caller each of a common lock, of a counter,
- * of free locks and of a shared map. It prints what they see as {@link PodEvent}s. Its argument is a
- * {@link PodMode}.
+ * of free locks and of a shared map. As a member, it also hosts and calls entities. It prints what
+ * they see as {@link PodEvent}s. Its argument is a {@link PodMode}.
  */
 final class PodApplication extends VerticleBase {
     /** So many calls of the shared map write to each entry of a pod. */
@@ -31,9 +40,13 @@ final class PodApplication extends VerticleBase {
     private static final System.Logger LOG = System.getLogger(PodApplication.class.getName());
     private static final long HOLD_MILLIS = 50;
     private static final long PAUSE_MILLIS = 100;
-    private static final long MAP_PAUSE_MILLIS = 400;
+    private static final long LONG_PAUSE_MILLIS = 400;
     private static final int ENTRIES = 100;
     private static final int REWRITES_PER_CALL = ENTRIES / CALLS_FOR_ALL_ENTRIES;
+    private static final EntityType<String, String> ECHO = EntityType.of("echo", String.class, String.class);
+    private static final int ENTITIES = 20;
+
+    private final Optional<Carabiner> member;
 
     // Owned by this verticle's event loop.
     private Optional<Lock> held = Optional.empty();
@@ -41,25 +54,41 @@ final class PodApplication extends VerticleBase {
     private int writes;
     private boolean stopped;
 
+    private PodApplication(Optional<Carabiner> member) {
+        this.member = member;
+    }
+
     public static void main(String[] args) throws InterruptedException {
-        Vertx.builder()
-                .withClusterManager(
-                        PodMode.valueOf(args[0]) == PodMode.STOCK
-                                ? new HazelcastClusterManager()
-                                : new CarabinerClusterManager())
+        Future<?> started = PodMode.valueOf(args[0]) == PodMode.REMOTE ? startRemote() : startMember();
+        started.onFailure(failure -> {
+            LOG.log(System.Logger.Level.ERROR, "cannot start", failure);
+            Runtime.getRuntime().halt(1);
+        });
+        printViews();
+    }
+
+    private static Future<?> startRemote() {
+        return Vertx.builder()
+                .withClusterManager(new CarabinerClusterManager())
                 .buildClustered()
                 .compose(vertx -> {
-                    if (!Boolean.getBoolean(NO_HOOK)) {
-                        Runtime.getRuntime()
-                                .addShutdownHook(new Thread(() -> vertx.close().await()));
-                    }
-                    return vertx.deployVerticle(new PodApplication());
-                })
-                .onFailure(failure -> {
-                    LOG.log(System.Logger.Level.ERROR, "cannot start", failure);
-                    Runtime.getRuntime().halt(1);
+                    closeAtExit(vertx::close);
+                    return vertx.deployVerticle(new PodApplication(Optional.empty()));
                 });
-        printViews();
+    }
+
+    private static Future<?> startMember() {
+        return Carabiner.join(new VertxOptions(), CarabinerOptions.load(System.getenv(), Map.of()))
+                .compose(member -> {
+                    closeAtExit(member::close);
+                    return member.vertx().deployVerticle(new PodApplication(Optional.of(member)));
+                });
+    }
+
+    private static void closeAtExit(Supplier<Future<Void>> close) {
+        if (!Boolean.getBoolean(NO_HOOK)) {
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> close.get().await()));
+        }
     }
 
     @Override
@@ -75,6 +104,7 @@ final class PodApplication extends VerticleBase {
             lock.release();
             return Future.succeededFuture();
         });
+        member.ifPresent(this::useEntities);
         return vertx.sharedData().<String, String>getAsyncMap("entries").onSuccess(this::fill);
     }
 
@@ -111,6 +141,19 @@ final class PodApplication extends VerticleBase {
         }
     }
 
+    private void useEntities(Carabiner carabiner) {
+        TypedEntity<String, String> echo = Future::succeededFuture;
+        TypedEntities<String, String> entities =
+                carabiner.keyed().entities(ECHO, EntityOptions.defaults(), context -> Future.succeededFuture(echo));
+        Supplier<Future<CompositeFuture>> callAll = () -> Future.all(IntStream.range(0, ENTITIES)
+                .mapToObj(key -> entities.request("key-" + key, "hello"))
+                .toList());
+        repeat(callAll, (replies, dueNanos) -> {
+            PodEvent.print(Kind.SERVED, dueNanos, "");
+            return vertx.timer(LONG_PAUSE_MILLIS);
+        });
+    }
+
     /** Puts the entries of this pod once. It then only replaces them, which brings no lost one back. */
     private void fill(AsyncMap<String, String> map) {
         write(ENTRIES, key -> map.put(key, ""))
@@ -122,7 +165,7 @@ final class PodApplication extends VerticleBase {
                     PodEvent.print(Kind.STORED, System.nanoTime(), Integer.toString(ENTRIES));
                     repeat(() -> rewrite(map), (size, dueNanos) -> {
                         PodEvent.print(Kind.FOUND, dueNanos, size.toString());
-                        return vertx.timer(MAP_PAUSE_MILLIS);
+                        return vertx.timer(LONG_PAUSE_MILLIS);
                     });
                 });
     }

@@ -22,6 +22,8 @@ record PodEvent(Kind kind, long dueNanos, long nanos, String value) {
         GRANTED_FREE,
         /** The pod has incremented the counter to the value. */
         COUNTED,
+        /** The pod has got a reply from each entity. */
+        SERVED,
         /** The pod has put as many entries of its own into the shared map as the value says. */
         STORED,
         /** The pod has rewritten some of its entries, and then found as many in the map as the value says. */

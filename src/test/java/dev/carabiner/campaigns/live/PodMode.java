@@ -2,10 +2,8 @@ package dev.carabiner.campaigns.live;
 
 /** What serves the locks and counters of a pod. */
 enum PodMode {
-    /** Vert.x's own cluster manager. */
-    STOCK,
-    /** {@code new CarabinerClusterManager()}, without any setting. */
-    BARE,
-    /** The same with {@code remote.members}, which names three nodes with data directories. */
-    REMOTE
+    /** A Deployment whose {@code remote.members} names three nodes with data directories. */
+    REMOTE,
+    /** The StatefulSet of the page "Kubernetes". Its pods are members with entities, and the first three vote. */
+    STATEFUL
 }

@@ -2,23 +2,26 @@ package dev.carabiner.campaigns.live;
 
 import dev.carabiner.ChildProcess;
 import dev.carabiner.TestJvm;
+import dev.carabiner.config.Manifest;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Starts pods that find each other by DNS, as behind a headless Service. A hosts file stands in for DNS.
  *
- * @param directory for the files that the pods share, and a folder with the output of each
+ * @param directory for the files that the pods share, their volumes, and a folder with the output of each
  * @param nodes those that serve a pod in remote mode
  */
 record PodTemplate(PodMode mode, Path directory, List<LiveMember> nodes) {
-    private static final String SERVICE = "shop.test";
+    private static final String SERVICE = "shop-members";
+    private static final String SAMPLE = "An application with the ring or entities";
 
     /** The default of 271 partitions overloads two cores. Vert.x, not a hook, ends Hazelcast. */
     private static final String CLUSTER_XML = """
@@ -40,18 +43,30 @@ record PodTemplate(PodMode mode, Path directory, List<LiveMember> nodes) {
             </hazelcast>
             """.replace("SERVICE", SERVICE);
 
-    /** Lets DNS list just these addresses. */
-    void publish(Stream<String> hosts) throws IOException {
-        Path next = Files.write(
-                directory.resolve("hosts.new"),
-                hosts.map(host -> host + " " + SERVICE).toList());
+    static String name(int ordinal) {
+        return "shop-" + ordinal;
+    }
+
+    /** Lets DNS list just these addresses, by the ordinals of their pods. */
+    void publish(Map<Integer, String> hosts) throws IOException {
+        List<String> lines = new ArrayList<>();
+        hosts.forEach((ordinal, host) -> lines.add(host + " " + SERVICE + " " + name(ordinal) + "." + SERVICE));
+        Path next = Files.write(directory.resolve("hosts.new"), lines);
         Files.move(next, directory.resolve("hosts"), StandardCopyOption.ATOMIC_MOVE);
     }
 
     /** @param flags for the JVM */
-    Pod start(Network network, int number, List<String> flags) throws IOException {
+    Pod start(Network network, int number, int ordinal, List<String> flags) throws IOException {
         Path own = Files.createDirectory(directory.resolve(network.host(number)));
         List<String> words = new ArrayList<>(network.prefix(number));
+        Map<String, String> variables;
+        if (mode == PodMode.STATEFUL) {
+            Manifest sample = Manifest.sample(SAMPLE);
+            sample.command().forEach(word -> words.add(sample.mounted(word, own, directory.resolve(name(ordinal)))));
+            variables = sample.environment(network.host(number), name(ordinal));
+        } else {
+            variables = Map.of("CARABINER_REMOTE_MEMBERS", remoteMembers());
+        }
         words.addAll(TestJvm.java(TestJvm.program() + ":target/test-classes"));
         words.addAll(flags);
         words.addAll(List.of(
@@ -63,16 +78,28 @@ record PodTemplate(PodMode mode, Path directory, List<LiveMember> nodes) {
                 "-Djava.util.concurrent.ForkJoinPool.common.parallelism=4",
                 "-Djava.util.logging.config.file=src/test/resources/logging.properties",
                 "-Djava.io.tmpdir=" + own,
-                "-Djdk.net.hosts.file=" + directory.resolve("hosts"),
-                "-Dvertx.hazelcast.config=" + Files.writeString(own.resolve("cluster.xml"), CLUSTER_XML),
-                PodApplication.class.getName(),
-                mode.name()));
+                "-Djdk.net.hosts.file=" + directory.resolve("hosts")));
+        if (mode == PodMode.REMOTE) {
+            words.add("-Dvertx.hazelcast.config=" + Files.writeString(own.resolve("cluster.xml"), CLUSTER_XML));
+        }
+        words.addAll(List.of(PodApplication.class.getName(), mode.name()));
         ProcessBuilder command = new ProcessBuilder(words);
         command.environment().keySet().removeIf(name -> name.startsWith("CARABINER_"));
-        if (mode == PodMode.REMOTE) {
-            command.environment().put("CARABINER_REMOTE_MEMBERS", remoteMembers());
-        }
-        return new Pod(number, network.host(number), ChildProcess.start(own, command));
+        command.environment().putAll(variables);
+        return new Pod(ordinal, number, network.host(number), ChildProcess.start(own, command));
+    }
+
+    /** Returns the names of the voters, as the gateway on the loopback of a pod in the StatefulSet has them. */
+    List<String> votersOf(Network network, Pod pod) throws IOException {
+        String port = Manifest.sample(SAMPLE)
+                .environment(pod.host(), name(pod.ordinal()))
+                .get("CARABINER_HTTP_PORT");
+        List<String> words = new ArrayList<>(network.prefix(pod.number()));
+        words.addAll(List.of("curl", "-qfsS", "--noproxy", "*", "-m", "60", "127.0.0.1:" + port + "/v1/cluster"));
+        JsonObject cluster = new JsonObject(Command.run(words.toArray(String[]::new)));
+        return cluster.getJsonObject("raft").getJsonArray("voters").stream()
+                .map(String::valueOf)
+                .toList();
     }
 
     private String remoteMembers() {

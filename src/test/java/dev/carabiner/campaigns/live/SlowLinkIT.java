@@ -46,7 +46,8 @@ final class SlowLinkIT {
         } catch (RuntimeException notAllowed) {
             Assumptions.abort("no network namespaces here: " + notAllowed.getMessage());
         }
-        deployment = new Deployment(PodMode.BARE, directory);
+        deployment = new Deployment(PodMode.REMOTE, directory);
+        deployment.startNodes();
     }
 
     @Test
