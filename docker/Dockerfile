@@ -22,6 +22,8 @@ RUN java -Xshare:dump \
 # The image does not set the variable: without a volume, the journal would end with the container.
 RUN install -d -o 10001 -g 10001 -m 700 /var/lib/carabiner
 USER 10001:10001
+# For the same reason, a member on loopback must not take its default directory, even if its user has a home.
+ENV XDG_STATE_HOME=/dev/null
 WORKDIR /tmp
 # The default cluster name includes the user name, and this user has none.
 ENV CARABINER_CLUSTER_NAME=carabiner
