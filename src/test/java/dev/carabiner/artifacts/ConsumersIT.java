@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.ConsumerProcess;
 import dev.carabiner.cluster.TestCluster;
+import dev.carabiner.cluster.TestDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ConsumersIT {
     private static final Pattern WORKED = Pattern.compile("worked from (\\d+) to (\\d+)");
 
-    private static final String UNSAFE = ".*the cluster may run with fewer than three voters";
+    private static final String NO_EFFECT = ".*the other remote settings have no effect";
 
     private final String cluster = "test-" + UUID.randomUUID();
     private final int firstPort = TestCluster.freePorts(1).remove();
@@ -109,7 +110,7 @@ final class ConsumersIT {
             for (ConsumerProcess application : applications) {
                 // Only java.util.logging calls the level WARNING.
                 application.await(
-                        Pattern.compile((application == applications.get(0) ? "WARNING: " : "WARN ") + UNSAFE));
+                        Pattern.compile((application == applications.get(0) ? "WARNING: " : "WARN ") + NO_EFFECT));
                 assertThat(application.text())
                         .as("routine lines of libraries")
                         .doesNotContain("is STARTED", "Status is set to");
@@ -175,27 +176,31 @@ final class ConsumersIT {
     /** The settings of a member that is a cluster of its own. */
     private Map<String, String> alone() {
         int port = TestCluster.freePorts(1).remove();
-        Map<String, String> settings = new HashMap<>(joining(port));
-        settings.put("CARABINER_CLUSTER_JOIN", "127.0.0.1:" + port);
-        return settings;
+        return settings("test-" + UUID.randomUUID(), port, port);
     }
 
     private ConsumerProcess dropIn(int port, String... modules) throws IOException {
-        return ConsumerProcess.start(logs, List.of(modules), joining(port), "app.Nightly");
+        Map<String, String> settings = joining(port);
+        settings.put("CARABINER_REMOTE_PREFIX", "nightly/"); // So that there is a warning to log.
+        return ConsumerProcess.start(logs, List.of(modules), settings, "app.Nightly");
     }
 
-    /** The settings of one more member, which finds the others at the first one. */
+    /** The settings of one more member. The first one is the only voter, and the others find it. */
     private Map<String, String> joining(int port) {
-        return Map.of(
-                "CARABINER_CLUSTER_NAME",
-                cluster,
-                "CARABINER_CLUSTER_JOIN",
-                "127.0.0.1:" + firstPort,
-                "CARABINER_CLUSTER_PORT",
-                "0",
-                "CARABINER_CLUSTER_MESH_PORT",
-                Integer.toString(port),
-                "CARABINER_HTTP_PORT",
-                "0");
+        return settings(cluster, firstPort, port);
+    }
+
+    private static Map<String, String> settings(String name, int voterPort, int port) {
+        Map<String, String> settings = new HashMap<>();
+        settings.put("CARABINER_CLUSTER_NAME", name);
+        settings.put("CARABINER_CLUSTER_JOIN", "127.0.0.1:" + voterPort);
+        settings.put("CARABINER_CLUSTER_PORT", "0");
+        settings.put("CARABINER_CLUSTER_MESH_PORT", Integer.toString(port));
+        settings.put("CARABINER_HTTP_PORT", "0");
+        if (port == voterPort) {
+            settings.put("CARABINER_CLUSTER_RAFT", "1");
+            settings.put("CARABINER_DATA_DIR", TestDirectories.create());
+        }
+        return settings;
     }
 }

@@ -31,8 +31,9 @@ public final class Main {
                 .compose(map -> map.put("last", new Order(7)))
                 .await();
 
+        // The first member has the directory and the vote.
         CarabinerOptions options =
-                CarabinerOptions.load(System.getenv(), Map.of()).with("cluster.meshPort", "0");
+                CarabinerOptions.load(System.getenv(), Map.of()).with(Map.of("cluster.meshPort", "0", "data.dir", ""));
         Carabiner member = Carabiner.join(new VertxOptions(), options).await();
         Object order = CarabinerClient.connect(vertx, member.http())
                 .compose(client -> client.locks()

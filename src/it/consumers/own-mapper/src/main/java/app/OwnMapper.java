@@ -26,9 +26,8 @@ public final class OwnMapper {
 
         CarabinerOptions options = CarabinerOptions.load(System.getenv(), Map.of());
         Carabiner first = Carabiner.join(new VertxOptions(), options).await();
-        Carabiner second = Carabiner.join(
-                        new VertxOptions(), options.with(Map.of("cluster.meshPort", "0", "cluster.port", "0")))
-                .await();
+        CarabinerOptions nonVoter = options.with(Map.of("cluster.meshPort", "0", "cluster.port", "0", "data.dir", ""));
+        Carabiner second = Carabiner.join(new VertxOptions(), nonVoter).await();
         CarabinerClient client = CarabinerClient.connect(first.vertx(), ClientOptions.of(second.http()))
                 .await();
         JsonObject metadata = JsonObject.of("order", JsonObject.of("id", 42L));
