@@ -8,6 +8,7 @@ import dev.carabiner.internal.tools.bench.Launcher;
 import dev.carabiner.internal.tools.bench.Load;
 import dev.carabiner.internal.tools.bench.Rounds;
 import dev.carabiner.internal.tools.bench.report.Figures;
+import io.vertx.core.Promise;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
@@ -43,7 +44,11 @@ import picocli.CommandLine.Spec;
             ""
         },
         exitCodeListHeading = "%nExit status:%n",
-        exitCodeList = {"0:measured", "1:a load failed, or the chart was not written", "64:invalid argument"})
+        exitCodeList = {
+            "0:measured",
+            "1:a load failed, the chart was not written, or a signal stopped the run",
+            "64:invalid argument"
+        })
 final class BenchCommand implements Callable<Integer> {
     private static final System.Logger LOG = System.getLogger(BenchCommand.class.getName());
 
@@ -83,9 +88,9 @@ final class BenchCommand implements Callable<Integer> {
     @Option(
             names = "--data-dir",
             paramLabel = "DIR",
-            description = "Run the load disk: members with data directories, compared with members without, and with"
-                    + " etcd. Their files are under DIR until the run ends.")
-    private Optional<Path> dataDir = Optional.empty();
+            description = "Where the voters and the peers on disk keep their files until the run ends. Default: the"
+                    + " folder for temporary files, which on some systems is in memory.")
+    private Path dataDir = Path.of(System.getProperty("java.io.tmpdir"));
 
     @Option(names = "--full", description = "Run every variant of the selected loads, or of all loads (over an hour).")
     private boolean full;
@@ -119,14 +124,32 @@ final class BenchCommand implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "--peers: " + peers.get() + " (expected: a directory built by mvn -Ppeers)");
         }
-        if (dataDir.isPresent() && !(Files.isDirectory(dataDir.get()) && Files.isWritable(dataDir.get()))) {
+        if (!(Files.isDirectory(dataDir) && Files.isWritable(dataDir))) {
             throw new ParameterException(
-                    spec.commandLine(),
-                    "--data-dir: " + dataDir.get() + " (expected: a directory that can be written)");
+                    spec.commandLine(), "--data-dir: " + dataDir + " (expected: a directory that can be written)");
         }
         Set<Load> loads = loads();
         chart.ifPresent(this::requireWritable);
         ProcessLog.quiet(terminal.environment());
+        // A signal must not leave the data directories behind.
+        Thread measuring = Thread.currentThread();
+        Promise<Void> closed = Promise.promise();
+        OrderlyStop stop = OrderlyStop.arm(
+                terminal,
+                () -> {
+                    measuring.interrupt();
+                    return closed.future();
+                },
+                () -> ExitStatus.FAILED);
+        try {
+            return measure(loads);
+        } finally {
+            closed.complete();
+            stop.disarm();
+        }
+    }
+
+    private int measure(Set<Load> loads) throws InterruptedException, IOException {
         try (Bench bench = new Bench(
                 new Figures(terminal.out(), json ? Figures.Style.JSON : Figures.Style.MARKDOWN),
                 new Rounds(rounds, Duration.ofMillis(millis)),
@@ -194,11 +217,7 @@ final class BenchCommand implements Callable<Integer> {
         if (messaging) {
             chosen.add(Load.MESSAGING);
         }
-        if (chosen.isEmpty() && (full || dataDir.isEmpty())) {
-            return all;
-        }
-        dataDir.ifPresent(given -> chosen.add(Load.DISK));
-        return chosen;
+        return chosen.isEmpty() ? all : chosen;
     }
 
     private Load load(String name) {

@@ -28,7 +28,7 @@ class BenchCommandIT {
                 Map.of(),
                 "bench",
                 loads,
-                "--load=remote",
+                "--load=remote,disk",
                 "--data-dir=" + disk,
                 "--ring",
                 "--registers",
@@ -46,11 +46,11 @@ class BenchCommandIT {
                     .allMatch(row -> row.endsWith(row.contains("baseline") ? "needs --peers |" : "not judged |"));
             assertThat(out)
                     .contains("|  | Carabiner | `TreeMap` |", "|  | no TLS | TLS |")
-                    .contains("|  | `locks()` with data directories | `locks()` | etcd on the same disk |")
-                    .contains("|  | `locks()` with data directories | `locks()` | etcd on the same disk | one sync |")
-                    .anyMatch(line -> line.startsWith("|  | production settings | Java client | Redisson with TLS"))
+                    .contains("|  | `locks()` | etcd on the same disk |")
+                    .contains("|  | `locks()` | etcd on the same disk | one sync |")
+                    .anyMatch(line -> line.startsWith("|  | production settings | without TLS and tokens | Redisson"))
                     .contains("|  | remote `getLock` | plain `SharedData` |")
-                    .contains("|  | `locks()` | baseline |", "|  | WebSocket | baseline |")
+                    .contains("|  | `locks()` | baseline in memory |", "|  | WebSocket | baseline in memory |")
                     .anyMatch(line -> line.startsWith("| waits overtaken by a later one | 0 |"))
                     .anyMatch(line -> line.startsWith("| most holders at once | 1 |"));
             assertThat(bench.err()).noneMatch(line -> line.contains("Terminating"));
@@ -59,8 +59,23 @@ class BenchCommandIT {
     }
 
     @Test
+    void bench_stopped_deletesTheDataDirectories() throws Exception {
+        Path disk = Files.createDirectory(directory.resolve("disk"));
+        try (ChildProcess bench = ChildProcess.start(directory, Map.of(), "bench", "--locks", "--data-dir=" + disk)) {
+            assertThat(bench.awaitChildren(3, Duration.ofMinutes(1))).isNotEmpty();
+            assertThat(disk).isNotEmptyDirectory();
+
+            bench.terminate();
+
+            assertThat(bench.awaitExit(Duration.ofMinutes(1))).isEqualTo(1);
+            assertThat(disk).isEmptyDirectory();
+        }
+    }
+
+    @Test
     void bench_killed_takesItsMembersWithIt() throws Exception {
-        try (ChildProcess bench = ChildProcess.start(directory, Map.of(), "bench", "--locks")) {
+        try (ChildProcess bench =
+                ChildProcess.start(directory, Map.of(), "bench", "--locks", "--data-dir=" + directory)) {
             List<ProcessHandle> members = bench.awaitChildren(3, Duration.ofMinutes(1));
 
             bench.signal("KILL");

@@ -76,6 +76,7 @@ public final class Bench implements AutoCloseable {
 
     private void introduce() {
         stage.figures().explain(conditions() + ". The sides take turns. Figures are median (lowest to highest).");
+        stage.figures().explain("Carabiner's voters sync each write to a disk. A side \"in memory\" does not.");
         stage.figures().explain("A lock operation is an acquire and its release. L: at the leader, F: at a follower.");
         if (stage.rounds().isQuick()) {
             stage.figures().explain("Quick run: large loads are cut to 1 %, and the aims are not judged.");

@@ -22,20 +22,20 @@ final class BenchSettings {
     private BenchSettings() {}
 
     /**
-     * Returns the order for each member. Members have no names of their own, for which certificates
-     * would have to be valid.
+     * Returns the order for each member, without data directories. Members have no names of their
+     * own, for which certificates would have to be valid.
      *
+     * @param listed how many of the first members the join list names
      * @param more settings for each member
      */
-    static List<JsonObject> ofCluster(Software software, int members, int voters, Map<String, String> more)
+    static List<JsonObject> ofCluster(Software software, int members, int listed, Map<String, String> more)
             throws IOException {
         List<Integer> ports = FreePorts.find(members);
         Map<String, String> settings = new HashMap<>(more);
         settings.put("cluster.name", newName());
-        settings.put("cluster.raft", voters == 1 ? "auto" : Integer.toString(voters));
         settings.put(
                 "cluster.join",
-                ports.stream().limit(voters).map(port -> "127.0.0.1:" + port).collect(Collectors.joining(",")));
+                ports.stream().limit(listed).map(port -> "127.0.0.1:" + port).collect(Collectors.joining(",")));
         settings.put("cluster.port", "0");
         settings.put("http.port", "0");
         List<JsonObject> orders = new ArrayList<>();
@@ -46,12 +46,23 @@ final class BenchSettings {
         return orders;
     }
 
-    /** Returns the order for each of so many voters, each with a new data directory. */
-    static List<JsonObject> ofDurableCluster(int voters, BenchDisk disk, Map<String, String> more) throws IOException {
-        List<JsonObject> orders = ofCluster(Software.CARABINER, voters, voters, more);
-        for (JsonObject order : orders) {
-            JsonObject settings = order.getJsonObject("settings").copy();
-            order.put("settings", settings.put("data.dir", disk.newDirectory().toString()));
+    /** Returns the order for each of three voters. */
+    static List<JsonObject> ofVoters(Software software, BenchDisk disk, Map<String, String> more) throws IOException {
+        return withVoters(ofCluster(software, 3, 3, more), 3, disk);
+    }
+
+    /** Returns the order for each member. Only the first ones vote. */
+    static List<JsonObject> ofMembers(int members, int voters, BenchDisk disk) throws IOException {
+        return withVoters(ofCluster(Software.CARABINER, members, voters, Map.of()), voters, disk);
+    }
+
+    private static List<JsonObject> withVoters(List<JsonObject> orders, int voters, BenchDisk disk) throws IOException {
+        for (int member = 0; member < orders.size(); member++) {
+            JsonObject settings = orders.get(member).getJsonObject("settings").copy();
+            if (member < voters) {
+                settings.put("data.dir", disk.newDirectory().toString());
+            }
+            orders.get(member).put("settings", settings.put("cluster.raft", Integer.toString(voters)));
         }
         return orders;
     }

@@ -12,6 +12,7 @@ import java.util.function.Function;
 record ClientBench(Stage stage) {
     private static final int MANY = 64;
     private static final int CONTENDERS = 16;
+    private static final String UNSECURED = "without TLS and tokens";
 
     void besideOthers() throws InterruptedException {
         play(order -> List.of(
@@ -19,13 +20,13 @@ record ClientBench(Stage stage) {
                 stage.clusters().side(Setup.REDISSON, order),
                 stage.clusters().side(Setup.REDISSON_REPLICA, order),
                 side("0.2.0, Java client", Setup.PREVIOUS, order),
-                side("baseline, Java client", Setup.BASELINE, order)));
+                side(Setup.BASELINE.label() + ", Java client", Setup.BASELINE, order)));
     }
 
     void inProduction() throws InterruptedException {
         play(order -> List.of(
                 side(Setup.PRODUCTION.label(), Setup.PRODUCTION, order),
-                side("Java client", Setup.CARABINER, order),
+                side(UNSECURED, Setup.CARABINER, order),
                 stage.clusters().side(Setup.REDISSON_PRODUCTION, order),
                 stage.clusters().side(Setup.ETCD_ON_DISK, order),
                 stage.clusters().side(Setup.REDISSON, order)));
@@ -44,7 +45,7 @@ record ClientBench(Stage stage) {
     void releasingInBackground() throws InterruptedException {
         for (Setup setup : List.of(Setup.CARABINER, Setup.PRODUCTION)) {
             stage.play(
-                    "`withLock` of one caller, " + (setup == Setup.PRODUCTION ? setup.label() : "in memory"),
+                    "`withLock` of one caller, " + (setup == Setup.PRODUCTION ? setup.label() : UNSECURED),
                     stage.rounds().warmUp(),
                     side(
                             "releasing in the background",

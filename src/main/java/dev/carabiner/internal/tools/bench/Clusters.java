@@ -50,10 +50,10 @@ final class Clusters implements AutoCloseable {
                     Api.LOCKS.separate(1),
                     Api.LOCKS.separate(64));
             // Redisson needs half the warm-up: it compiles in one JVM, where the others have three.
-            // Durable members need twice as much: they wait for the disk, so their code gets hot
-            // later.
+            // Members with directories need twice as much: they wait for the disk, so their code
+            // gets hot later.
             Duration whole = rounds.warmUp()
-                    .multipliedBy(setup == Setup.DURABLE ? 2 : 1)
+                    .multipliedBy(setup.isCarabiner() && setup != Setup.BASELINE ? 2 : 1)
                     .dividedBy(setup == Setup.REDISSON || setup == Setup.REDISSON_REPLICA ? 2 : 1);
             Duration part =
                     whole.dividedBy(mix.size()).dividedBy(cluster.members().size());
@@ -116,10 +116,9 @@ final class Clusters implements AutoCloseable {
         return certificate.get();
     }
 
-    BenchDisk disk() throws IOException, Side.AbsentException {
+    BenchDisk disk() throws IOException {
         if (disk.isEmpty()) {
-            disk = Optional.of(
-                    BenchDisk.in(launcher.disk().orElseThrow(() -> new Side.AbsentException("needs --data-dir"))));
+            disk = Optional.of(BenchDisk.in(launcher.disk()));
         }
         return disk.get();
     }

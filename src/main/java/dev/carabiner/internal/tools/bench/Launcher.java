@@ -14,10 +14,9 @@ import java.util.stream.Stream;
  * @param java makes a process from the arguments that follow the JVM and its flags
  * @param own those arguments for a process of this build
  * @param peers the directory with a folder for each peer
- * @param disk the directory under which members keep their data, in the loads that measure a disk
+ * @param disk the directory under which members keep their data
  */
-public record Launcher(
-        Function<List<String>, ProcessBuilder> java, List<String> own, Optional<Path> peers, Optional<Path> disk) {
+public record Launcher(Function<List<String>, ProcessBuilder> java, List<String> own, Optional<Path> peers, Path disk) {
     public Launcher {
         own = List.copyOf(own);
     }

@@ -42,16 +42,13 @@ record LockBench(Stage stage) {
         }
     }
 
-    /** Compares members that sync to a disk with members that do not, with etcd on that disk, and with a bare sync. */
+    /** Compares the members with etcd on the same disk, and with a bare sync. */
     void disk() throws InterruptedException {
-        stage.play(work(64), side(Setup.DURABLE, 64), side(Setup.CARABINER, 64), side(Setup.ETCD_ON_DISK, 64));
+        stage.play(work(64), side(Setup.CARABINER, 64), side(Setup.ETCD_ON_DISK, 64));
         // A single caller makes so few cycles that the compilers need longer.
-        for (Setup setup : List.of(Setup.DURABLE, Setup.CARABINER)) {
-            stage.contest().prepare(side(setup, 1), stage.rounds().warmUp());
-        }
+        stage.contest().prepare(side(Setup.CARABINER, 1), stage.rounds().warmUp());
         stage.play(
                 work(1),
-                side(Setup.DURABLE, 1),
                 side(Setup.CARABINER, 1),
                 side(Setup.ETCD_ON_DISK, 1),
                 new Side("one sync", slot -> stage.clusters().disk().sync(slot.length())));
@@ -78,7 +75,8 @@ record LockBench(Stage stage) {
                 side(Setup.REDISSON, callers),
                 side(Setup.BASELINE, callers),
                 // With fewer time slots than this build, the baseline would be less warm.
-                stage.clusters().side("baseline, `getLock`", Setup.BASELINE, Api.GET_LOCK.separate(callers)));
+                stage.clusters()
+                        .side(Setup.BASELINE.label() + ", `getLock`", Setup.BASELINE, Api.GET_LOCK.separate(callers)));
     }
 
     private Side side(Setup setup, int callers) {

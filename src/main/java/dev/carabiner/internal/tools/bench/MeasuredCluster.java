@@ -45,7 +45,7 @@ final class MeasuredCluster implements AutoCloseable {
             BenchProcess.await(Future.all(starting));
             cluster.atStart = Cost.usage(cluster.members);
             return cluster;
-        } catch (IOException | TimeoutException | RuntimeException failure) {
+        } catch (Exception failure) { // Also an interrupt, which Vert.x throws without declaring it.
             cluster.close();
             throw failure;
         }

@@ -11,11 +11,10 @@ import java.util.stream.Collectors;
 
 /** The clusters that the bench can start. */
 enum Setup {
-    /** Three members of this build, all of which vote. */
+    /** Three members of this build, all of which vote. Each voter of this build has a data directory. */
     CARABINER("`locks()`"),
     TLS("`locks()` with TLS"),
-    DURABLE("`locks()` with data directories"),
-    /** With data directories, TLS on all links, API tokens, and the rate limit of a member off loopback. */
+    /** With TLS on all links, API tokens, and the rate limit of a member off loopback. */
     PRODUCTION("production settings"),
     /** With room for 50,000 leases in one shard. */
     LARGE_SHARDS("12 large shards"),
@@ -31,19 +30,22 @@ enum Setup {
     REMOTE("remote `getLock`"),
     BASELINE_CLIENT("baseline's client"),
     PREVIOUS_CLIENT("client of 0.2.0"),
-    /** Three members of a release. They follow the same orders, so those must stay compatible. */
-    BASELINE("baseline"),
-    /** Three members of release 0.2.0. */
+    /**
+     * Three members of a release that has no data directories. They follow the same orders, so those
+     * must stay compatible.
+     */
+    BASELINE("baseline in memory"),
+    /** Three members of release 0.2.0, with data directories. */
     PREVIOUS("0.2.0"),
     PLAIN("plain `SharedData`"),
-    REDISSON("Redisson"),
-    REDISSON_REPLICA("Redisson with a replica"),
+    REDISSON("Redisson, one Redis in memory"),
+    REDISSON_REPLICA("Redisson with a replica, in memory"),
     REDISSON_PRODUCTION("Redisson with TLS, replica, fsync"),
-    FENCED_LOCK("Hazelcast `FencedLock`"),
-    ETCD("etcd"),
+    FENCED_LOCK("Hazelcast `FencedLock` in memory"),
+    ETCD("etcd in memory"),
     ETCD_ON_DISK("etcd on the same disk"),
     PEKKO("Pekko Cluster Sharding"),
-    CURATOR("Curator");
+    CURATOR("Curator, ZooKeeper in memory");
 
     private final String label;
 
@@ -94,25 +96,25 @@ enum Setup {
             Callable<BenchCertificate> certificate, Callable<BenchDisk> disk, Callable<List<String>> remoteMembers)
             throws Exception {
         return switch (this) {
-            case CARABINER, BASELINE, PREVIOUS -> BenchSettings.ofCluster(Software.CARABINER, 3, 3, Map.of());
+            case CARABINER, PREVIOUS -> BenchSettings.ofMembers(3, 3, disk.call());
+            case BASELINE -> BenchSettings.ofCluster(Software.CARABINER, 3, 3, Map.of("cluster.raft", "3"));
             case TLS ->
-                BenchSettings.ofCluster(
-                        Software.CARABINER, 3, 3, certificate.call().settings());
-            case DURABLE -> BenchSettings.ofDurableCluster(3, disk.call(), Map.of());
+                BenchSettings.ofVoters(
+                        Software.CARABINER, disk.call(), certificate.call().settings());
             case PRODUCTION ->
-                BenchSettings.ofDurableCluster(
-                        3, disk.call(), certificate.call().productionSettings());
+                BenchSettings.ofVoters(
+                        Software.CARABINER, disk.call(), certificate.call().productionSettings());
             case LARGE_SHARDS ->
-                BenchSettings.ofCluster(
-                        Software.CARABINER, 3, 3, Map.of("locks.shards", "12", "locks.memory", "128MiB"));
-            case ONE_MEMBER -> BenchSettings.ofCluster(Software.CARABINER, 1, 1, Map.of());
-            case FIVE_MEMBERS -> BenchSettings.ofCluster(Software.CARABINER, 5, 3, Map.of());
-            case TEN_MEMBERS -> BenchSettings.ofCluster(Software.CARABINER, 10, 3, Map.of());
-            case FIVE_VOTERS -> BenchSettings.ofCluster(Software.CARABINER, 5, 5, Map.of());
-            case REGISTERS -> BenchSettings.ofCluster(Software.REGISTERS, 3, 3, Map.of());
+                BenchSettings.ofVoters(
+                        Software.CARABINER, disk.call(), Map.of("locks.shards", "12", "locks.memory", "128MiB"));
+            case ONE_MEMBER -> BenchSettings.ofMembers(1, 1, disk.call());
+            case FIVE_MEMBERS -> BenchSettings.ofMembers(5, 3, disk.call());
+            case TEN_MEMBERS -> BenchSettings.ofMembers(10, 3, disk.call());
+            case FIVE_VOTERS -> BenchSettings.ofMembers(5, 5, disk.call());
+            case REGISTERS -> BenchSettings.ofVoters(Software.REGISTERS, disk.call(), Map.of());
             case REGISTERS_TLS ->
-                BenchSettings.ofCluster(
-                        Software.REGISTERS, 3, 3, certificate.call().settings());
+                BenchSettings.ofVoters(
+                        Software.REGISTERS, disk.call(), certificate.call().settings());
             case REMOTE ->
                 BenchSettings.ofCluster(
                         Software.DROP_IN, 1, 1, Map.of("remote.members", String.join(",", remoteMembers.call())));

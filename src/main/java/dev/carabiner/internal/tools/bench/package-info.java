@@ -4,7 +4,8 @@
  *
  * <p>May use {@code tools.ca}, {@code tools.bench.driver}, {@code tools.bench.member},
  * {@code tools.bench.report}, {@code ring}, the tokens of {@code access}, the limits of
- * {@code lock.rules}, and the free ports of {@code tools.demo}. Entry class: {@link Bench}.
+ * {@code lock.rules}, and the free ports and temporary folders of {@code tools.demo}. Entry class:
+ * {@link Bench}.
  *
  * <p>Invariants: all sides do the same work with the same code and JVM flags, in turns. This is not
  * a test: no figure makes it fail. A side or a load that fails takes no other with it. No process

@@ -22,8 +22,8 @@ final class Server {
     private Server() {}
 
     /**
-     * Starts a server in a new directory. That is in memory where the system allows it, because
-     * Carabiner without data directories waits for no disk either.
+     * Starts a server in a new directory. That is in memory where the system allows it, so that the
+     * server waits for no disk.
      *
      * @param files the names and texts of the files that the server finds there
      */
