@@ -9,6 +9,7 @@ import dev.carabiner.EntityOptions;
 import dev.carabiner.KeyedException;
 import dev.carabiner.TestJvm;
 import dev.carabiner.cluster.TestCluster;
+import dev.carabiner.cluster.TestDirectories;
 import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.examples.Bank;
 import dev.carabiner.examples.Postgres;
@@ -181,6 +182,8 @@ class BankCampaign {
         return Map.of(
                 "CARABINER_NAME",
                 "n" + member,
+                "CARABINER_DATA_DIR",
+                TestDirectories.create(),
                 "CARABINER_CLUSTER_NAME",
                 cluster,
                 "CARABINER_CLUSTER_RAFT",

@@ -184,6 +184,8 @@ class BankClientsCampaign {
         return Map.of(
                 "CARABINER_NAME",
                 "n" + host,
+                "CARABINER_DATA_DIR",
+                folder.resolve("n" + host).toString(),
                 "CARABINER_CLUSTER_NAME",
                 cluster,
                 "CARABINER_CLUSTER_PORT",

@@ -51,8 +51,9 @@ class MemoryCampaign {
                 "CARABINER_CLUSTER_JOIN",
                 ports.stream().limit(3).map(port -> "127.0.0.1:" + port).collect(Collectors.joining(",")));
         for (int i = 0; i < 3; i++) {
+            String data = "--data-dir=" + folder.resolve("data-" + i);
             members.add(ChildProcess.start(
-                    folder, environment, "node", "--mesh-port", ports.get(i), "--port", ports.get(3 + i)));
+                    folder, environment, "node", data, "--mesh-port", ports.get(i), "--port", ports.get(3 + i)));
         }
         for (ChildProcess member : members) {
             member.awaitLine(line -> line.startsWith("carabiner ready"), TestCluster.TIMEOUT);

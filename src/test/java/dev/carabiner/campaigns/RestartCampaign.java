@@ -71,6 +71,7 @@ final class RestartCampaign {
                 "name=m" + index,
                 "cluster.name=" + cluster,
                 "cluster.raft=3",
+                "data.dir=" + file.resolveSibling("m" + index + "-data"),
                 "cluster.port=0",
                 "cluster.meshPort=" + ports.get(index),
                 "cluster.join="

@@ -25,34 +25,16 @@ final class Arena {
     private final Recovery recovery;
     private final Map<Integer, LockName> shards;
     private final Random random;
-    private final Runnable allLost;
     private Map<Integer, LiveMember> owners = Map.of();
     private RaftView raft = RaftView.UNKNOWN;
 
-    /**
-     * @param shards a lock of each shard
-     * @param allLost runs when all members have ended, so that no lease is left
-     */
-    Arena(
-            LiveCluster cluster,
-            MemberGateway gateway,
-            Recovery recovery,
-            Map<Integer, LockName> shards,
-            Random random,
-            Runnable allLost) {
+    /** @param shards a lock of each shard */
+    Arena(LiveCluster cluster, MemberGateway gateway, Recovery recovery, Map<Integer, LockName> shards, Random random) {
         this.cluster = cluster;
         this.gateway = gateway;
         this.recovery = recovery;
         this.shards = shards;
         this.random = random;
-        this.allLost = allLost;
-    }
-
-    /** Notes that all members have ended, and with them all leases, unless directories keep those. */
-    void noteAllEnded() {
-        if (!cluster.hasDirectories()) {
-            allLost.run();
-        }
     }
 
     /**

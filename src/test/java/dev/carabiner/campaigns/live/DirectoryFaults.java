@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Causes the faults that need data directories. */
+/** Causes the faults that test the data directories. */
 final class DirectoryFaults {
     private static final int[] SYNC_MILLIS = {300, 900, 3_000};
 

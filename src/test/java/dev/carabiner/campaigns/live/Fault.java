@@ -55,7 +55,7 @@ enum Fault {
         return label;
     }
 
-    boolean needsDirectories() {
+    boolean testsDirectories() {
         return this == KILL_SUBSET || this == DELETE_DIRECTORY || this == DAMAGE_FILE || this == SLOW_DISK;
     }
 

@@ -35,19 +35,12 @@ final class Kills {
         return Blow.on(victim, "kill -9", away, victim::start);
     }
 
-    /**
-     * Kills all members. Without directories all their state is lost: leases end, and tokens still
-     * go on rising.
-     */
     static Blow all(Arena arena) {
         arena.members().forEach(LiveMember::kill);
         return Stops.started(arena, "kill -9");
     }
 
-    /**
-     * Kills two members without which a majority of Raft members is left, because a killed majority
-     * cannot be recovered without directories.
-     */
+    /** Kills two members without which a majority of Raft members is left, so that the others go on. */
     static Blow two(Arena arena) {
         List<LiveMember> order = arena.shuffled();
         LiveMember first = order.get(0);

@@ -20,7 +20,6 @@ final class LiveBelief {
     // Owned by the event loop of the load.
     private final List<Hold> holds = new ArrayList<>();
     private long deadlineNanos;
-    private long sinceNanos;
 
     LiveBelief(LiveHistory history, String client, LeaseRequest request) {
         this.history = history;
@@ -41,7 +40,6 @@ final class LiveBelief {
         boolean later = holds.isEmpty() || until - deadlineNanos > 0;
         if (later && until - history.now() > 0) {
             deadlineNanos = until;
-            sinceNanos = fromNanos;
             holds.add(history.hold(client, request, token, until));
         }
     }
@@ -61,6 +59,6 @@ final class LiveBelief {
      * lease up since.
      */
     boolean covers(long nanos) {
-        return !holds.isEmpty() && nanos - deadlineNanos < 0 && history.canHaveLivedSince(sinceNanos);
+        return !holds.isEmpty() && nanos - deadlineNanos < 0;
     }
 }

@@ -49,12 +49,15 @@ final class LiveCluster implements AutoCloseable {
         String join =
                 String.join(",", addresses.stream().map(MemberAddress::mesh).toList());
         MemberCommand command = new MemberCommand(settings.directory(), jar);
-        Map<String, String> environment = environment(settings);
+        Map<String, String> environment = environment();
         TestAuthority authority = TestAuthority.named("live");
         List<LiveMember> members = new ArrayList<>();
         List<MemberDirectory> directories = new ArrayList<>();
         for (MemberAddress address : addresses) {
-            List<String> arguments = new ArrayList<>(List.of(
+            MemberDirectory data = new MemberDirectory(settings.directory().resolve(address.name() + "-data"));
+            data.delete(); // An earlier run may have left it.
+            directories.add(data);
+            List<String> arguments = List.of(
                     "node",
                     "--name=" + address.name(),
                     "--host=" + address.host(),
@@ -63,13 +66,8 @@ final class LiveCluster implements AutoCloseable {
                     "--cluster-port=" + address.clusterPort(),
                     "--join=" + join,
                     "--raft=" + settings.raft(),
-                    "--insecure")); // Only this test is on this network.
-            if (settings.directories()) {
-                MemberDirectory data = new MemberDirectory(settings.directory().resolve(address.name() + "-data"));
-                data.delete(); // An earlier run may have left it.
-                directories.add(data);
-                arguments.add("--data-dir=" + data.path());
-            }
+                    "--data-dir=" + data.path(),
+                    "--insecure"); // Only this test is on this network.
             members.add(new LiveMember(
                     members.size(),
                     address,
@@ -83,16 +81,11 @@ final class LiveCluster implements AutoCloseable {
         return new LiveCluster(network, members, directories);
     }
 
-    private static Map<String, String> environment(LiveSettings settings) {
+    private static Map<String, String> environment() {
         Map<String, String> environment = new HashMap<>();
         environment.put(
                 "CARABINER_CLUSTER_NAME", "live-" + ProcessHandle.current().pid());
         environment.put("CARABINER_LOCKS_SPREAD", System.getProperty("carabiner.live.spread", "false"));
-        if (!settings.directories()) {
-            // Only the beliefs of holders outlive the loss of all members, so a new cluster grants
-            // nothing until those have ended.
-            environment.put("CARABINER_LOCKS_COLD_START_GRACE", LivePlan.LONGEST_TTL_MILLIS + "ms");
-        }
         return Map.copyOf(environment);
     }
 
@@ -149,10 +142,6 @@ final class LiveCluster implements AutoCloseable {
 
     List<LiveMember> members() {
         return members;
-    }
-
-    boolean hasDirectories() {
-        return !directories.isEmpty();
     }
 
     MemberDirectory directoryOf(LiveMember member) {

@@ -20,8 +20,6 @@ final class LiveHistory {
     private final List<EarlyLoss> earlyLosses = new ArrayList<>();
     private final Resource checking = Resource.checkingTokens();
     private final Resource trusting = Resource.trusting();
-    // The only field that the thread of the test writes.
-    private volatile long allLostNanos = Long.MIN_VALUE;
 
     LiveHistory(TrueTime time) {
         this.time = time;
@@ -51,16 +49,6 @@ final class LiveHistory {
 
     Hold hold(String client, LeaseRequest request, long token, long untilNanos) {
         return history.hold(client, request, token, now(), untilNanos);
-    }
-
-    /** Notes that all members have just ended, and with them every lease granted before. */
-    void noteAllLost() {
-        allLostNanos = now();
-    }
-
-    /** Whether a lease granted at that time can still be alive. */
-    boolean canHaveLivedSince(long nanos) {
-        return nanos > allLostNanos;
     }
 
     /**

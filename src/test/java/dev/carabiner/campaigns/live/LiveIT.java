@@ -25,11 +25,10 @@ class LiveIT {
             200,
             false,
             true,
-            false,
             List.of(Fault.KILL_OWNER, Fault.PAUSE, Fault.DRAIN),
             Path.of("target", "live-it"));
 
-    private static final LiveSettings WITH_DIRECTORIES = new LiveSettings(
+    private static final LiveSettings CRASHES = new LiveSettings(
             1,
             Duration.ZERO,
             3,
@@ -38,9 +37,8 @@ class LiveIT {
             200,
             false,
             false,
-            true,
             List.of(Fault.FULL_CRASH, Fault.DAMAGE_FILE),
-            Path.of("target", "live-it-directories"));
+            Path.of("target", "live-it-crashes"));
 
     @Test
     @Tag("alone")
@@ -62,13 +60,12 @@ class LiveIT {
     }
 
     @Test
-    void killAllAndDamageAJournal_withDirectories_noLeaseIsLost()
-            throws InterruptedException, IOException, TimeoutException {
-        LiveOutcome outcome = LiveRun.once(WITH_DIRECTORIES);
+    void killAllAndDamageAJournal_noLeaseIsLost() throws InterruptedException, IOException, TimeoutException {
+        LiveOutcome outcome = LiveRun.once(CRASHES);
 
         assertThat(outcome.violations()).as("violations").isEmpty();
         assertThat(outcome.strikes()).as("faults: %s", outcome.notes()).hasSize(2);
-        assertThat(outcome.durability().orElseThrow().confirmed())
+        assertThat(outcome.durability().confirmed())
                 .as("sentinels found unchanged")
                 .isPositive();
     }

@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -15,7 +14,7 @@ import java.util.TreeMap;
  *
  * @param network how the members were connected
  * @param shards the shard of each lock that was used
- * @param durability what was found of the promises of data directories; empty without those
+ * @param durability what was found of the promises of data directories
  * @param restarts of members that had ended by themselves
  * @param notes remarkable events, one line each
  */
@@ -25,14 +24,14 @@ record LiveOutcome(
         LiveHistory history,
         Map<LockName, Integer> shards,
         List<Strike> strikes,
-        Optional<DirectoryWatch.Findings> durability,
+        DirectoryWatch.Findings durability,
         List<Stretch> starved,
         int restarts,
         List<String> notes,
         Duration lasted) {
     List<String> violations() {
         List<String> violations = new ArrayList<>(Referee.violations(history, strikes));
-        durability.ifPresent(found -> violations.addAll(found.violations()));
+        violations.addAll(durability.violations());
         return violations;
     }
 

@@ -78,15 +78,15 @@ final class LiveRun {
             monitor.start();
             Recovery recovery = new Recovery(cluster, load, gateway, time);
             Random random = new Random(settings.seed());
-            Arena arena = new Arena(cluster, gateway, recovery, probed, random, history::noteAllLost);
+            Arena arena = new Arena(cluster, gateway, recovery, probed, random);
             Storm storm = new Storm(cluster, arena, gateway, time, SHARDS, settings.faults(), random);
             if (recovery.awaitServing().isEmpty()) {
                 throw new AssertionError("the load never got going: " + recovery.notes());
             }
             storm.directories()
-                    .ifPresent(watch -> watch.begin(oneOfEachShard(cluster, "sentinel/").values().stream()
+                    .begin(oneOfEachShard(cluster, "sentinel/").values().stream()
                             .map(LockName::value)
-                            .toList()));
+                            .toList());
             course.accept(storm);
             Recovery.sleep(CALM_MILLIS);
             load.stop();
@@ -97,7 +97,7 @@ final class LiveRun {
                     history,
                     shards,
                     storm.strikes(),
-                    storm.directories().map(DirectoryWatch::findings),
+                    storm.directories().findings(),
                     monitor.stretches(),
                     recovery.restarts(),
                     recovery.notes(),

@@ -14,7 +14,6 @@ import java.util.List;
  * @param requestsPerSecond the highest rate, probes included
  * @param namespaces whether to make network namespaces, where that is allowed
  * @param tls whether the members use certificates between them
- * @param directories whether each member has a data directory, which it keeps over its restarts
  * @param faults kinds of faults to choose from; those that are impossible here are left out
  * @param directory where the report and the logs of the members go
  */
@@ -27,10 +26,9 @@ record LiveSettings(
         int requestsPerSecond,
         boolean namespaces,
         boolean tls,
-        boolean directories,
         List<Fault> faults,
         Path directory) {
-    /** Each fault that needs directories has many forms, so it is drawn this many times as often. */
+    /** Each fault that tests the directories has many forms, so it is drawn this many times as often. */
     private static final int DIRECTORY_FAULT_WEIGHT = 4;
 
     LiveSettings {
@@ -42,15 +40,26 @@ record LiveSettings(
             throw new IllegalArgumentException(
                     "carabiner.live.raft: " + raft + " (expected: 3, 5 or 7, at most the members, " + members + ")");
         }
-        if (!directories && faults.stream().anyMatch(Fault::needsDirectories)) {
-            throw new IllegalArgumentException("carabiner.live.faults: " + faults
-                    + " (expected: none that needs directories, or carabiner.live.directories=true)");
-        }
+    }
+
+    /** As {@link Deployment} calls it. Members always have directories. */
+    LiveSettings(
+            long seed,
+            Duration duration,
+            int members,
+            int raft,
+            int clients,
+            int requestsPerSecond,
+            boolean namespaces,
+            boolean tls,
+            boolean unusedDirectories,
+            List<Fault> faults,
+            Path directory) {
+        this(seed, duration, members, raft, clients, requestsPerSecond, namespaces, tls, faults, directory);
     }
 
     /** Reads the settings from the system properties {@code carabiner.live.*}. */
     static LiveSettings ofProperties() {
-        boolean directories = Boolean.getBoolean("carabiner.live.directories");
         String names = System.getProperty("carabiner.live.faults", "");
         return new LiveSettings(
                 Long.getLong("carabiner.live.seed", System.nanoTime() & 0xffffff),
@@ -62,14 +71,14 @@ record LiveSettings(
                 Integer.getInteger("carabiner.live.rate", 300),
                 !Boolean.getBoolean("carabiner.live.loopback"),
                 Boolean.getBoolean("carabiner.live.tls"),
-                directories,
-                names.isBlank() ? allFaults(directories ? DIRECTORY_FAULT_WEIGHT : 0) : faults(names),
+                names.isBlank() ? allFaults() : faults(names),
                 Path.of("target", "live"));
     }
 
-    private static List<Fault> allFaults(int directoryWeight) {
+    private static List<Fault> allFaults() {
         return Arrays.stream(Fault.values())
-                .flatMap(fault -> Collections.nCopies(fault.needsDirectories() ? directoryWeight : 1, fault).stream())
+                .flatMap(fault ->
+                        Collections.nCopies(fault.testsDirectories() ? DIRECTORY_FAULT_WEIGHT : 1, fault).stream())
                 .toList();
     }
 

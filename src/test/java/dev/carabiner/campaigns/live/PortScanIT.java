@@ -79,7 +79,7 @@ class PortScanIT {
         } catch (RuntimeException notAllowed) {
             Assumptions.abort("no network namespaces here: " + notAllowed.getMessage());
         }
-        members.add(member(0, "--host=" + host(0), "--insecure"));
+        members.add(member(0, "--host=" + host(0), "--insecure", "--raft=1", "--data-dir=" + file(0, "data")));
         members.add(member(1));
         for (int i = 0; i < 2; i++) {
             awaitReady(i);
@@ -100,6 +100,7 @@ class PortScanIT {
                 .redirectError(file(number, "err").toFile());
         builder.environment().keySet().removeIf(name -> name.startsWith("CARABINER_"));
         builder.environment().put("CARABINER_CLUSTER_BUS_PORT", Integer.toString(BUS));
+        builder.environment().put("XDG_STATE_HOME", directory.toString());
         return builder.start();
     }
 

@@ -65,8 +65,8 @@ final class Recovery {
     }
 
     /**
-     * Waits until every member reports that all Raft members are present, each with its directory if
-     * the run has those; empty if not within {@link #WHOLE_BOUND}.
+     * Waits until every member reports that all Raft members are present, each with its directory;
+     * empty if not within {@link #WHOLE_BOUND}.
      */
     Optional<Long> awaitWhole() {
         return await("whole", WHOLE_BOUND, this::notWhole);
@@ -134,7 +134,7 @@ final class Recovery {
     private Optional<String> notWhole() {
         for (LiveMember member : cluster.members()) {
             String state = raftState(member);
-            if (!state.startsWith("whole") || (cluster.hasDirectories() && !state.contains(ALL_DURABLE))) {
+            if (!state.startsWith("whole") || !state.contains(ALL_DURABLE)) {
                 return Optional.of(member + " says " + state);
             }
         }

@@ -35,12 +35,10 @@ final class Report {
                         + " violations of safety, " + outcome.late().size() + " recoveries late.**",
                 "",
                 "![grants each second, and faults](timeline.svg)",
+                "",
+                "Sentinels, leases that must outlast every fault, were found unchanged "
+                        + outcome.durability().confirmed() + " times.",
                 "");
-        outcome.durability()
-                .ifPresent(found -> add(
-                        "Each member has a data directory. Sentinels, leases that must outlast every fault, were found"
-                                + " unchanged " + found.confirmed() + " times.",
-                        ""));
         for (String violation : violations) {
             add("- VIOLATION " + violation.replace("\n", " / "));
         }

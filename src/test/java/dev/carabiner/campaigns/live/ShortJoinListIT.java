@@ -69,6 +69,7 @@ class ShortJoinListIT {
                 "--host=" + address.host(),
                 "--join=" + network.host(0),
                 "--raft=3",
+                "--data-dir=" + directory.resolve(address.name() + "-data"),
                 "--insecure")); // Only this test is on this network.
         arguments.addAll(List.of(flags));
         LiveMember member = new LiveMember(

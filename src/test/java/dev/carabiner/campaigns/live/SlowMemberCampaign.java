@@ -131,7 +131,7 @@ final class SlowMemberCampaign {
         name = caseName;
         Path logs = Files.createDirectories(FOLDER.resolve(name));
         cluster = LiveCluster.of(
-                new LiveSettings(0, Duration.ZERO, 3, 3, 0, 0, namespaces, false, true, List.of(), logs), JAR);
+                new LiveSettings(0, Duration.ZERO, 3, 3, 0, 0, namespaces, false, List.of(), logs), JAR);
         members = cluster.members();
         return cluster;
     }

@@ -39,7 +39,6 @@ final class Stops {
 
     /** Starts all members, after all have ended. */
     static Blow started(Arena arena, String what) {
-        arena.noteAllEnded();
         return new Blow(what + " all", Set.copyOf(arena.members()), Set.of(), Duration.ZERO, () -> arena.members()
                 .forEach(LiveMember::start));
     }

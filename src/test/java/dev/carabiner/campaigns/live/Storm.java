@@ -22,7 +22,7 @@ final class Storm {
     private final int shards;
     private final List<Fault> faults;
     private final Random random;
-    private final Optional<DirectoryWatch> directories;
+    private final DirectoryWatch directories;
     private final List<Strike> strikes = new ArrayList<>();
     private final Deque<Fault> bag = new ArrayDeque<>();
 
@@ -41,13 +41,10 @@ final class Storm {
         this.shards = shards;
         this.faults = faults;
         this.random = random;
-        this.directories = cluster.hasDirectories()
-                ? Optional.of(new DirectoryWatch(cluster, arena.recovery(), gateway, time))
-                : Optional.empty();
+        this.directories = new DirectoryWatch(cluster, arena.recovery(), gateway, time);
     }
 
-    /** Empty if the members have no directories. */
-    Optional<DirectoryWatch> directories() {
+    DirectoryWatch directories() {
         return directories;
     }
 
@@ -81,16 +78,16 @@ final class Storm {
     /** Causes one fault, heals it and waits; returns whether the cluster has recovered. */
     boolean strike(Fault fault) {
         int number = strikes.size() + 1;
-        if (!directories.map(watch -> watch.awaitWhole(number)).orElse(true)) {
+        if (!directories.awaitWhole(number)) {
             return false;
         }
         arena.look();
-        if (!directories.map(watch -> watch.beforeBlow(number)).orElse(true)) {
+        if (!directories.beforeBlow(number)) {
             return false;
         }
         Strike strike = cause(number, fault);
         strikes.add(strike);
-        return directories.map(watch -> watch.after(strike)).orElseGet(strike::isOver);
+        return directories.after(strike);
     }
 
     private Strike cause(int number, Fault fault) {

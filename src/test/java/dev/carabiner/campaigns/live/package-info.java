@@ -25,8 +25,8 @@
  *
  * <p>Words: a <em>strike</em> is one fault, from its blow until all members serve again; a
  * <em>probe</em> asks for one lock of one shard again and again; a cluster is <em>whole</em> when
- * it has all its Raft members; a <em>sentinel</em> is a long lease that members with data
- * directories must keep through every strike.
+ * it has all its Raft members; a <em>sentinel</em> is a long lease that the members must keep
+ * through every strike.
  */
 @NullMarked
 package dev.carabiner.campaigns.live;
