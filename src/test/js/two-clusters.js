@@ -3,7 +3,10 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { createServer } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { connect } from '../../main/js/client.js';
 
@@ -18,7 +21,7 @@ async function freePorts(count) {
   return ports;
 }
 
-/** Starts a cluster of one member, in memory. */
+/** Starts a new cluster of one member, also at the address of an old one. */
 function startMember([port, meshPort]) {
   const settings = { NAME: 'twins', PORT: '0', MESH_PORT: meshPort, JOIN: `127.0.0.1:${meshPort}` };
   const env = Object.fromEntries([
@@ -26,8 +29,13 @@ function startMember([port, meshPort]) {
     ...Object.entries(settings).map(([name, value]) => [`CARABINER_CLUSTER_${name}`, value]),
   ]);
   const flags = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-jar', jar];
-  const member = spawn(java, [...flags, 'node', `--port=${port}`], { env, stdio: ['ignore', 'ignore', 'inherit'] });
-  process.on('exit', () => member.kill('SIGKILL'));
+  const data = mkdtempSync(join(tmpdir(), 'carabiner-twin'));
+  const command = [...flags, 'node', `--port=${port}`, `--data-dir=${data}`];
+  const member = spawn(java, command, { env, stdio: ['ignore', 'ignore', 'inherit'] });
+  process.on('exit', () => {
+    member.kill('SIGKILL');
+    rmSync(data, { recursive: true, maxRetries: 3 });
+  });
   return member;
 }
 

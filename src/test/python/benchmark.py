@@ -1,5 +1,7 @@
 """Measures the client beside redis-py's Lock, in turns. Needs redis-py, and redis-server on the PATH.
 
+The three members sync each write to the folder for temporary files. The one Redis keeps its locks in memory.
+
 PYTHONPATH=src/main/python python src/test/python/benchmark.py
 """
 
@@ -7,6 +9,7 @@ import asyncio
 import multiprocessing
 import statistics
 import subprocess
+import tempfile
 import time
 from contextlib import ExitStack
 
@@ -66,9 +69,9 @@ def start_servers(stack):
             "JOIN": ",".join(f"127.0.0.1:{m}" for m in meshes),
         }
         variables = {f"CARABINER_CLUSTER_{key}": str(value) for key, value in settings.items()}
-        stack.enter_context(
-            running(["java", "-jar", JAR, "node", f"--name=m{port}", f"--port={port}"], variables, **quiet)
-        )
+        data = stack.enter_context(tempfile.TemporaryDirectory())
+        command = ["java", "-jar", JAR, "node", f"--name=m{port}", f"--port={port}", f"--data-dir={data}"]
+        stack.enter_context(running(command, variables, **quiet))
         urls[f"m{port}"] = f"http://127.0.0.1:{port}"
     port = free_port()
     stack.enter_context(running(["redis-server", "--bind", "127.0.0.1", "--port", str(port), "--save", ""], **quiet))

@@ -89,7 +89,7 @@ def test_client_certificate_is_read_for_each_connection(cluster, tmp_path):
     variables = {f"CARABINER_{key}": value for key, value in settings.items()}
     context = ssl.create_default_context(cafile=ca)
     with (
-        running([*CARABINER, "node", f"--port={port}"], variables, cwd=tmp_path),
+        running([*CARABINER, "node", f"--port={port}", f"--data-dir={tmp_path}/data"], variables, cwd=tmp_path),
         Client(f"https://{host}:{port}", tls=lambda: context) as client,
     ):
         with pytest.raises(AccessError, match="CERTIFICATE"):

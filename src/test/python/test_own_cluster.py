@@ -1,5 +1,6 @@
 """Which cluster a client keeps to, and when it follows another one (R6)."""
 
+import tempfile
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 
@@ -115,12 +116,14 @@ def test_forked_child_keeps_to_the_cluster_of_its_parent(start):
     assert "this client keeps to shop (id own)" in run(python(code)).stdout
 
 
-def test_real_second_cluster_is_avoided_and_a_restart_is_followed(tmp_path, caplog):
+def test_real_second_cluster_is_avoided_and_a_new_one_at_its_address_is_followed(tmp_path, caplog):
     def node(port):
+        """Starts a new cluster, also at the address of an old one."""
         mesh = free_port()
         settings = {"NAME": "twins", "PORT": "0", "MESH_PORT": str(mesh), "JOIN": f"127.0.0.1:{mesh}"}
         variables = {f"CARABINER_CLUSTER_{key}": value for key, value in settings.items()}
-        return stack.enter_context(running([*CARABINER, "node", f"--port={port}"], variables, cwd=tmp_path))
+        command = [*CARABINER, "node", f"--port={port}", f"--data-dir={tempfile.mkdtemp(dir=tmp_path)}"]
+        return stack.enter_context(running(command, variables, cwd=tmp_path))
 
     own, other = free_port(), free_port()
     urls = [f"http://127.0.0.1:{port}" for port in (own, other)]

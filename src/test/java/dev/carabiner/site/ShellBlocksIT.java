@@ -102,6 +102,7 @@ final class ShellBlocksIT {
                 .redirectOutput(output.toFile());
         shell.environment().keySet().removeIf(variable -> variable.startsWith("CARABINER_"));
         shell.environment().put("CARABINER_URL", members.member(0).http());
+        shell.environment().put("XDG_STATE_HOME", directory.resolve("state").toString());
         shell.environment().put("PATH", directory.resolve("target") + ":" + System.getenv("PATH"));
         shell.environment()
                 .put(
