@@ -13,7 +13,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Three {@code node} processes of a strict cluster, {@code n0} to {@code n2}, each with a data directory. */
+/** Three {@code node} processes of one cluster, {@code n0} to {@code n2}, each with a data directory. */
 public final class DurableNodes implements AutoCloseable {
     public static final int COUNT = 3;
 

@@ -7,11 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.carabiner.Carabiner;
 import dev.carabiner.ChildProcess;
 import dev.carabiner.HttpMember;
-import dev.carabiner.LogLines;
 import dev.carabiner.StandingLease;
 import dev.carabiner.TestJvm;
 import dev.carabiner.config.CarabinerOptions;
-import dev.carabiner.internal.consensus.host.DataDirectory;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -34,8 +32,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code data.dir} in applications: with {@link Carabiner#join}, and with the drop-in. */
 final class EmbeddedDataDirIT {
-    private static final String NOT_SET = "data.dir is not set: ";
-
     @TempDir
     private Path folder;
 
@@ -54,21 +50,18 @@ final class EmbeddedDataDirIT {
 
     @Test
     void members_allClosedAndStartedInOneJvm_keepLeasesAndCounters() {
-        try (LogLines log = LogLines.of(DataDirectory.class.getName())) {
-            Three before = startThree();
-            StandingLease lease = StandingLease.acquire(before.http(), "orders");
-            assertThat(before.members().stream().map(EmbeddedDataDirIT::count)).containsExactly(1L, 2L, 3L);
+        Three before = startThree();
+        StandingLease lease = StandingLease.acquire(before.http(), "orders");
+        assertThat(before.members().stream().map(EmbeddedDataDirIT::count)).containsExactly(1L, 2L, 3L);
 
-            closeAll();
-            Three after = startThree();
+        closeAll();
+        Three after = startThree();
 
-            assertThat(after.members().stream().map(EmbeddedDataDirIT::count)).containsExactly(4L, 5L, 6L);
-            lease.assertHeldAt(after.http());
-            assertThatThrownBy(() -> await(after.members().get(1).sharedData().getLockWithTimeout("orders", 100)))
-                    .hasMessageContaining("Timed out waiting to get lock orders");
-            lease.assertSucceededAt(after.http());
-            assertThat(log.with(NOT_SET)).isEmpty();
-        }
+        assertThat(after.members().stream().map(EmbeddedDataDirIT::count)).containsExactly(4L, 5L, 6L);
+        lease.assertHeldAt(after.http());
+        assertThatThrownBy(() -> await(after.members().get(1).sharedData().getLockWithTimeout("orders", 100)))
+                .hasMessageContaining("Timed out waiting to get lock orders");
+        lease.assertSucceededAt(after.http());
     }
 
     @Test
@@ -104,14 +97,6 @@ final class EmbeddedDataDirIT {
             other.awaitError(inUse, TestJvm.TIMEOUT);
         }
         lease.assertHeldAt(first);
-    }
-
-    @Test
-    void strictMember_withoutDirectory_saysOnceWhatItRisks() {
-        try (LogLines log = LogLines.of(DataDirectory.class.getName());
-                TestCluster strict = TestCluster.startForming(1, Map.of("cluster.raft", "3"))) {
-            assertThat(log.with(NOT_SET)).hasSameSizeAs(strict.nodes());
-        }
     }
 
     private Three startThree() {
@@ -190,6 +175,7 @@ final class EmbeddedDataDirIT {
         builder.environment()
                 .putAll(Map.of(
                         "CARABINER_DATA_DIR", directory(0),
+                        "CARABINER_CLUSTER_RAFT", "1",
                         "CARABINER_CLUSTER_MESH_PORT", ports.get(1).toString(),
                         "CARABINER_LOCKS_TTL_DEFAULT", "10m"));
         Process application = builder.start();

@@ -8,12 +8,14 @@ import com.hazelcast.config.Config;
 import com.hazelcast.config.EntryListenerConfig;
 import com.hazelcast.config.MultiMapConfig;
 import com.hazelcast.core.Hazelcast;
+import dev.carabiner.config.CarabinerOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -23,9 +25,10 @@ class FailedJoinIT {
         int port = TestCluster.freePorts(1).remove();
         String name = "failed-join-" + UUID.randomUUID();
 
-        Future<Vertx> starting = Vertx.builder()
-                .withClusterManager(new CarabinerClusterManager(failingHalfWay(name, port)))
-                .buildClustered();
+        CarabinerClusterManager manager = new CarabinerClusterManager(
+                CarabinerOptions.defaults().with(Map.of("data.dir", TestDirectories.create(), "cluster.raft", "1")));
+        manager.setConfig(failingHalfWay(name, port));
+        Future<Vertx> starting = Vertx.builder().withClusterManager(manager).buildClustered();
 
         assertThatThrownBy(() -> await(starting)).hasStackTraceContaining("no.such.Listener");
         assertThat(Hazelcast.getAllHazelcastInstances())

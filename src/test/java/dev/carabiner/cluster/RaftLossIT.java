@@ -41,7 +41,7 @@ class RaftLossIT {
     @Test
     void registers_surviveWhatTheirVotersDo_untilAMajorityDies() {
         loss_ofAVoter_isMadeGoodByTheFourthMember();
-        leave_ofAVoterWithoutASuccessor_leavesItsSeatVacantAndLosesNothing();
+        leave_ofAVoterWithoutASuccessor_leavesItsSeatToTheNextAndLosesNothing();
         newcomers_afterwards_takeTheFreePlaces();
         leave_ofTwoAtOnce_keepsTheRegistersWithTheLast();
         majority_thatDies_isSaidWithTheWayOut();
@@ -56,17 +56,16 @@ class RaftLossIT {
         awaitUntil("the register", () -> reads(voters().get(2)));
     }
 
-    private static void leave_ofAVoterWithoutASuccessor_leavesItsSeatVacantAndLosesNothing() {
+    private static void leave_ofAVoterWithoutASuccessor_leavesItsSeatToTheNextAndLosesNothing() {
         Node leaver = voters().get(0);
 
         end(leaver, leaver.vertx().close());
 
         awaitUntil("two voters", () -> voters().size() == 2);
         Node witness = voters().get(0);
-        awaitUntil("a vacant seat", () -> witness.member()
-                .raftStatus()
-                .explanation()
-                .startsWith("2 of 3 voters are present; the next member to join"));
+        String absent = "2 of 3 voters are present, missing " + leaver.member().memberName()
+                + "; the next member to join or return";
+        awaitUntil(absent, () -> witness.member().raftStatus().explanation().startsWith(absent));
         assertThat(witness.member().raftStatus().survives()).isZero();
         assertThat(reads(witness)).isTrue();
     }
@@ -107,7 +106,7 @@ class RaftLossIT {
         assertThat(status.explanation())
                 .contains(lost.get(0).member().clusterAddress())
                 .contains("nothing is granted, renewed or released")
-                .contains("stop all members, then start them");
+                .contains("with their data directories, and service resumes by itself");
         assertThat(reads(last)).isFalse();
     }
 

@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
@@ -41,7 +42,7 @@ class SingleMemberIT {
 
     @BeforeAll
     static void start() {
-        cluster = TestCluster.start(1, Map.of("locks.shards", "9"));
+        cluster = TestCluster.start(1, Map.of("locks.shards", "10"));
         vertx = cluster.node(0).vertx();
         member = cluster.node(0).member();
     }
@@ -87,8 +88,8 @@ class SingleMemberIT {
 
     @Test
     void register_beyondTheLast_cannotBeRead() {
-        assertThatThrownBy(() -> await(register(9).read()))
-                .hasRootCauseMessage("register: shard/9 (expected: ring or shard/0 to shard/8)");
+        assertThatThrownBy(() -> await(register(10).read()))
+                .hasRootCauseMessage("register: shard/10 (expected: ring or shard/0 to shard/9)");
     }
 
     @Test
@@ -128,12 +129,14 @@ class SingleMemberIT {
     /** Otherwise each commit and each renewal copies and sends a whole shard. */
     @Test
     void registers_calledOnADuplicateOfTheMeshContext_answerInPlace() {
-        Register register = register(0);
-        Promise<Boolean> answeredInPlace = Promise.promise();
-        Contexts.duplicate(member.mesh().context())
-                .runOnContext(now -> answeredInPlace.complete(register.read().isComplete()));
+        Register register = register(9);
+        Buffer value = Buffer.buffer("applied");
+        assertThat(await(register.compareAndSet(null, value))).isTrue();
+        Promise<Optional<Buffer>> inPlace = Promise.promise();
+        Contexts.duplicate(member.mesh().context()).runOnContext(now -> inPlace.complete(register.peek()));
 
-        assertThat(await(answeredInPlace.future())).isTrue();
+        assertThat(await(inPlace.future())).contains(value);
+        assertThat(register.peek()).as("on any other thread").isEmpty();
     }
 
     @Test
@@ -199,7 +202,7 @@ class SingleMemberIT {
         assertThat(status.state()).isEqualTo(RaftStatus.State.WHOLE);
         assertThat(status.members()).isEqualTo(1);
         assertThat(status.survives()).isZero();
-        assertThat(status.explanation()).contains("if it dies, all leases are lost");
+        assertThat(status.explanation()).contains("leases survive its restart, but not the loss of its disk");
         assertThat(member.registers().ids()).isEqualTo(Set.of(member.memberId()));
         assertThat(member.clusterName()).startsWith("test-");
         assertThat(member.clusterAddress())
@@ -246,8 +249,9 @@ class SingleMemberIT {
     @Test
     void join_withDefaultPorts_stepsOverTakenOnesAndFindsTheFirst() {
         CarabinerOptions options = CarabinerOptions.defaults().with("cluster.name", "test-" + UUID.randomUUID());
-        CarabinerClusterManager first = new CarabinerClusterManager(options);
-        CarabinerClusterManager second = new CarabinerClusterManager(options);
+        CarabinerClusterManager first = new CarabinerClusterManager(
+                options.with(Map.of("data.dir", TestDirectories.create(), "cluster.raft", "1")));
+        CarabinerClusterManager second = new CarabinerClusterManager(options.with("cluster.vote", "false"));
         Vertx firstVertx = await(Vertx.builder().withClusterManager(first).buildClustered());
         try {
             Vertx secondVertx = await(Vertx.builder().withClusterManager(second).buildClustered());

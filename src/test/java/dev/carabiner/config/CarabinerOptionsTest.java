@@ -488,7 +488,7 @@ class CarabinerOptionsTest {
     }
 
     @Test
-    void coldStartGrace_whereOneMemberMayBeginAlone_isZeroUnlessSet() {
+    void coldStartGrace_withOneVoter_isZeroUnlessSet() {
         CarabinerOptions raft = CarabinerOptions.defaults().with("cluster.raft", "3");
 
         assertThat(raft.locks().coldStartGrace()).isEqualTo(Duration.ofSeconds(2));

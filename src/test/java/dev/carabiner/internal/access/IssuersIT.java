@@ -7,6 +7,7 @@ import dev.carabiner.Carabiner;
 import dev.carabiner.TestAuthority.Leaf;
 import dev.carabiner.TestAuthority.Wish;
 import dev.carabiner.cluster.TestCluster;
+import dev.carabiner.cluster.TestDirectories;
 import dev.carabiner.config.AuthOptions.Jwt;
 import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.gateway.RawPeer;
@@ -185,6 +186,10 @@ class IssuersIT {
                 KeyServer.AUTHORITY.into(folder, "ca.crt").toString(),
                 "cluster.name",
                 "test-" + UUID.randomUUID(),
+                "data.dir",
+                TestDirectories.create(),
+                "cluster.raft",
+                "1",
                 "cluster.join",
                 "127.0.0.1:" + meshPort,
                 "cluster.meshPort",

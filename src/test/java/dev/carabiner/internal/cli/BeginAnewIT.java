@@ -8,6 +8,7 @@ import dev.carabiner.ChildProcess;
 import dev.carabiner.Platform;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.cluster.TestCluster.Node;
+import dev.carabiner.cluster.TestDirectories;
 import dev.carabiner.internal.access.NewToken;
 import dev.carabiner.internal.ports.RaftStatus;
 import io.vertx.core.Future;
@@ -77,7 +78,7 @@ class BeginAnewIT {
         assertThat(get(0, "/v1/cluster").getString("clusterId")).isNotNull().isEqualTo(id);
         ChildProcess again = node(1, "127.0.0.4");
         again.awaitError("no quorum", TIMEOUT);
-        awaitState(0, "The state of 127.0.0.2:" + ports.get(1) + " is lost. Waiting for 127.0.0.3:");
+        awaitState(0, "The state of n1 is lost. The leases are on disk. Start or reconnect n2");
         awaitState(1, "lost: no quorum");
         assertRefused(admin, 0, "n0", "the missing voters may still be running");
 
@@ -182,12 +183,13 @@ class BeginAnewIT {
         return application.vertx().sharedData().getLockWithTimeout("report", 2 * TIMEOUT.toMillis());
     }
 
-    /** Starts a member at this address, and lets its host name stand for that. */
+    /** Starts a member with an empty directory at this address, and lets its host name stand for that. */
     private ChildProcess node(int index, String host, String... more) throws IOException {
         hosts.set(index, host);
         List<String> args =
                 new ArrayList<>(List.of("node", "--name", "n" + index, "--host", host, "--cluster-port", "0"));
         args.addAll(List.of("--port", "" + ports.get(3 + index), "--mesh-port", "" + ports.get(index)));
+        args.addAll(List.of("--data-dir", TestDirectories.create()));
         StringBuilder table = new StringBuilder("127.0.0.1 localhost\n");
         for (int member = 0; member < hosts.size(); member++) {
             args.addAll(List.of("--join", "n" + member + ".test:" + ports.get(member)));

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.carabiner.ChildProcess;
 import dev.carabiner.HttpMember;
-import dev.carabiner.Platform;
 import dev.carabiner.TestJvm;
 import dev.carabiner.cluster.TestCluster;
+import dev.carabiner.cluster.TestDirectories;
 import dev.carabiner.internal.gateway.RawPeer;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The id of a cluster of two processes, each of which may also serve alone. */
+/** The id of a cluster of two processes: its only voter, and a member without a vote. */
 final class ClusterIdIT {
     private final String cluster = "id-it-" + UUID.randomUUID();
     private final List<Integer> ports = List.copyOf(TestCluster.freePorts(4));
@@ -35,44 +35,38 @@ final class ClusterIdIT {
     }
 
     @Test
-    void member_whoseGroupLosesAMerge_closesItsSockets_andNamesItsFormerId() throws Exception {
-        Platform.assumeSignals();
-        ChildProcess older = ready(ChildProcess.start(folder, inMemory(), node(0, 1)));
-        String winning = at(0).clusterId();
-        older.signal("STOP"); // So the second member forms a group of its own.
-        ready(ChildProcess.start(folder, inMemory(), node(1, 1)));
-        String losing = at(1).clusterId();
-        assertThat(losing).isNotEqualTo(winning);
+    void member_whoseOnlyVoterLosesItsDirectory_closesItsSockets_andNamesItsFormerId() throws Exception {
+        ChildProcess voter = start(0, TestDirectories.create());
+        start(1, "");
+        String former = at(0).clusterId();
+        assertThat(former).isNotNull();
 
         try (RawPeer moving = new RawPeer(port(1))) {
             assertThat(welcome(moving, 1).getMap())
-                    .containsEntry("clusterId", losing)
+                    .containsEntry("clusterId", former)
                     .doesNotContainKey("formerClusterId");
-            older.signal("CONT");
+            voter.close();
+            assertThat(voter.awaitExit(TestJvm.TIMEOUT)).isNotZero();
+            start(0, TestDirectories.create());
             assertThat(moving.readCloseCode()).isEqualTo(1012);
         }
 
+        String current = at(0).clusterId();
+        assertThat(current).isNotNull().isNotEqualTo(former);
         try (RawPeer again = new RawPeer(port(1))) {
             assertThat(welcome(again, 1).getMap())
-                    .containsEntry("clusterId", winning)
-                    .containsEntry("formerClusterId", losing);
+                    .containsEntry("clusterId", current)
+                    .containsEntry("formerClusterId", former);
         }
-        assertThat(at(0).clusterId()).isEqualTo(winning);
     }
 
-    private Map<String, String> inMemory() {
-        return Map.of("CARABINER_CLUSTER_NAME", cluster);
-    }
-
-    /** @param listed the only member in {@code cluster.join} */
-    private String[] node(int member, int listed) {
-        return "node --name n%d --cluster-port 0 --mesh-port %d --port %d --join 127.0.0.1:%d"
-                .formatted(member, ports.get(member), port(member), ports.get(listed))
-                .split(" ", -1);
-    }
-
+    /** Starts a member, and waits until it is ready. Only the first is in {@code cluster.join}. */
     @CanIgnoreReturnValue
-    private ChildProcess ready(ChildProcess process) throws InterruptedException {
+    private ChildProcess start(int member, String directory) throws InterruptedException {
+        String command = "node --name n%d --cluster-port 0 --mesh-port %d --port %d --join 127.0.0.1:%d"
+                .formatted(member, ports.get(member), port(member), ports.get(0));
+        Map<String, String> environment = Map.of("CARABINER_CLUSTER_NAME", cluster, "CARABINER_DATA_DIR", directory);
+        ChildProcess process = ChildProcess.start(folder, environment, command.split(" ", -1));
         started.add(process);
         process.awaitStart(TestJvm.TIMEOUT);
         return process;

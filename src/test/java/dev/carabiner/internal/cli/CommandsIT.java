@@ -9,6 +9,7 @@ import dev.carabiner.LockOptions;
 import dev.carabiner.Platform;
 import dev.carabiner.TestJvm;
 import dev.carabiner.cluster.TestCluster;
+import dev.carabiner.cluster.TestDirectories;
 import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.cli.terminal.ExitStatus;
 import io.vertx.core.VertxOptions;
@@ -60,6 +61,8 @@ class CommandsIT {
                                                 .next()),
                                         "http.port",
                                         "0",
+                                        "data.dir",
+                                        TestDirectories.create(),
                                         "name",
                                         "one")))
                 .await(60, TimeUnit.SECONDS);

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class DataDirectoryIT {
     private static final String UNUSABLE =
             " (expected: a directory that this user can read and write, with free space)";
+    private static final String DAMAGE = "frame 1 at byte 24 has changed";
     private static final int FORMAT_AT = 8;
     private static final int HEADER_SUM_AT = 20;
     private static final int IN_FIRST_FRAME = 45;
@@ -166,19 +167,32 @@ final class DataDirectoryIT {
     }
 
     @Test
-    void journal_damaged_isMovedAside_andNothingOfItIsUsed() throws Exception {
-        byte[] damaged = Files.readAllBytes(journal);
-        damaged[IN_FIRST_FRAME] ^= 1;
-        Files.write(journal, damaged);
+    void journal_damaged_ofTheOnlyVoter_isRefused_untilItIsMovedAway() throws Exception {
+        damageJournal();
 
+        assertThat(refusal(List.of(), Map.of()))
+                .startsWith(line("has a damaged journal: " + DAMAGE))
+                .endsWith("move the file journal away)");
+
+        Files.move(journal, folder.resolve("away"));
         try (SingleNode node = SingleNode.start(folder, directory)) {
             assertThat(node.http().acquire(left.lease().lock(), "next"))
                     .isGreaterThan(left.lease().token());
-
             assertThat(node.http().raft().getString("group")).isNotEqualTo(left.group());
-            assertThat(directory.resolve(JournalFile.DAMAGED_NAME)).hasBinaryContent(damaged);
-            assertSaysOnce(
-                    node, "data.dir: the journal in " + directory + " is damaged: frame 1 at byte 24 has changed");
+        }
+    }
+
+    @Test
+    void journal_damaged_ofOneOfThreeVoters_isMovedAside_andNothingOfItIsUsed() throws Exception {
+        damageJournal();
+        byte[] damaged = Files.readAllBytes(journal);
+        Path aside = directory.resolve(JournalFile.DAMAGED_NAME);
+
+        try (SingleNode node = SingleNode.start(List.of(), folder, directory, Map.of("CARABINER_CLUSTER_RAFT", "3"))) {
+            node.process().awaitError("waiting for 3 members, 1 here", SingleNode.TIMEOUT);
+            TestCluster.awaitUntil("the journal aside", () -> Files.exists(aside));
+            assertThat(aside).hasBinaryContent(damaged);
+            assertSaysOnce(node, "data.dir: the journal in " + directory + " is damaged: " + DAMAGE);
         }
     }
 
@@ -218,6 +232,12 @@ final class DataDirectoryIT {
             lease.assertSucceededAt(member);
             assertSaysOnce(node, complaint);
         }
+    }
+
+    private void damageJournal() throws IOException {
+        byte[] bytes = Files.readAllBytes(journal);
+        bytes[IN_FIRST_FRAME] ^= 1;
+        Files.write(journal, bytes);
     }
 
     /** Returns a launcher that mounts something on the directory, for its process alone. */

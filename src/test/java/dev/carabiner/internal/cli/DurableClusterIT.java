@@ -78,7 +78,6 @@ final class DurableClusterIT {
             for (StandingLease lease : leases) {
                 lease.assertHeldAt(nodes.at(i));
             }
-            assertThat(nodes.process(i).err()).noneMatch(line -> line.contains("data.dir is not set"));
         }
     }
 }

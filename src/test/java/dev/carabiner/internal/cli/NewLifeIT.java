@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import dev.carabiner.cluster.TestCluster;
+import dev.carabiner.cluster.TestDirectories;
 import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.cli.terminal.ResultWriter;
 import dev.carabiner.internal.cli.terminal.Terminal;
@@ -38,6 +39,8 @@ class NewLifeIT {
                 .with(Map.of(
                         "cluster.name",
                         cluster,
+                        "data.dir",
+                        TestDirectories.create(),
                         "cluster.port",
                         "0",
                         "cluster.meshPort",

@@ -51,9 +51,9 @@ class NodeCommandIT {
             assertThat(first.out())
                     .singleElement()
                     .asString()
-                    .matches("carabiner ready name=127\\.0\\.0\\.1:(\\d+) http=http://127\\.0\\.0\\.1:\\d+"
-                            + " cluster=127\\.0\\.0\\.1:\\1 members=1");
-            assertThat(first.err()).anyMatch(line -> line.contains("the cluster may run with fewer than three voters"));
+                    .matches("carabiner ready name=node-1 http=http://127\\.0\\.0\\.1:\\d+"
+                            + " cluster=127\\.0\\.0\\.1:\\d+ members=1");
+            assertThat(second.err()).anyMatch(line -> line.endsWith("so this one does not vote"));
             assertThat(first.err())
                     .anyMatch(line -> line.equals("carabiner: stopping"))
                     .noneMatch(line -> line.contains("drained"));

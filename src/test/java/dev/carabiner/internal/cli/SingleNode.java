@@ -81,9 +81,7 @@ record SingleNode(ChildProcess process) implements AutoCloseable {
     String refusal() throws InterruptedException {
         assertThat(process.awaitExit(TIMEOUT)).as("%s", process.err()).isEqualTo(1);
         assertThat(process.out()).isEmpty();
-        List<String> lines = process.complaints().stream()
-                .filter(line -> !line.contains("the cluster may run with fewer than three voters"))
-                .toList();
+        List<String> lines = process.complaints();
         assertThat(lines).hasSize(1);
         return lines.get(0);
     }

@@ -17,8 +17,8 @@ class SharedSettingsTest {
         assertThat(joining("127.0.0.1:5901,127.0.0.1:5902,127.0.0.1:5903")
                         .difference(single, joining("127.0.0.1:5901").values()::get)
                         .orElseThrow())
-                .startsWith("cluster.raft: 3 (expected: auto")
-                .contains("three or more entries in cluster.join", "start all members with the same one");
+                .startsWith("cluster.raft: 3 (expected: 1")
+                .contains("the same on all members", "3 with three or more entries in cluster.join, and else 1");
     }
 
     private static SharedSettings joining(String entries) {

@@ -24,10 +24,10 @@ final class VersionAfterRestartIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void longPoll_withTheVersionOfTheRunBefore_returnsAtOnce(boolean durable, @TempDir Path directory)
+    void longPoll_withTheVersionOfTheRunBefore_returnsAtOnce(boolean sameDirectory, @TempDir Path directory)
             throws Exception {
         Map<String, String> settings = new HashMap<>(Map.of("cluster.name", "versions-" + directory.getFileName()));
-        if (durable) {
+        if (sameDirectory) {
             settings.put("data.dir", directory.toString());
         }
         long known;
@@ -41,8 +41,8 @@ final class VersionAfterRestartIT {
                 assertThat(new JsonObject(polled.body()).getLong("version")).isStrictlyBetween(known, 1L << 53);
             }
             assertThat(get(after, "/v1/ring/diff?from=" + known).statusCode())
-                    .as("only a data directory keeps the earlier rings")
-                    .isEqualTo(durable ? 200 : 404);
+                    .as("only the same data directory has the earlier rings")
+                    .isEqualTo(sameDirectory ? 200 : 404);
         }
     }
 

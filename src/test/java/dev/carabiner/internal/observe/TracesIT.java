@@ -10,6 +10,7 @@ import dev.carabiner.Entity;
 import dev.carabiner.HttpMember;
 import dev.carabiner.LockOptions;
 import dev.carabiner.client.CarabinerClient;
+import dev.carabiner.cluster.TestDirectories;
 import dev.carabiner.config.CarabinerOptions;
 import io.opentelemetry.api.GlobalOpenTelemetry;
 import io.opentelemetry.api.common.AttributeKey;
@@ -55,6 +56,8 @@ final class TracesIT implements SpanExporter {
                         .with(Map.of(
                                 "cluster.name",
                                 "test-" + UUID.randomUUID(),
+                                "data.dir",
+                                TestDirectories.create(),
                                 "cluster.port",
                                 "0",
                                 "cluster.meshPort",

@@ -201,7 +201,7 @@ class DocumentsTest {
                                 3,
                                 List.of())
                         .toJson())
-                .isEqualTo(json("{'cluster':'carabiner-me','member':'node-1','consistency':'dev','members':3,"
+                .isEqualTo(json("{'cluster':'carabiner-me','member':'node-1','consistency':'raft','members':3,"
                         + "'raft':{'mode':'auto','members':1,"
                         + "'voters':['node-1'],'durable':['node-1'],'missing':['10.0.0.7:5901'],'slow':['node-1'],'starved':[],'required':3,'survives':0,'state':'whole: one','leader':'node-1',"
                         + "'group':'117/node-1','generation':4,'begun':'1970-01-01T00:00:00Z'},'version':'0.1.0',"

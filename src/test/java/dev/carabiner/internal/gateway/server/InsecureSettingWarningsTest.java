@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.carabiner.Warnings;
 import dev.carabiner.cluster.CarabinerClusterManager;
+import dev.carabiner.cluster.TestDirectories;
 import dev.carabiner.config.CarabinerOptions;
 import io.vertx.core.Vertx;
 import java.net.InetAddress;
@@ -59,7 +60,9 @@ class InsecureSettingWarningsTest {
     }
 
     private static void doesNotJoin(Map<String, String> settings) {
-        CarabinerOptions options = CarabinerOptions.defaults().with(settings);
+        CarabinerOptions options = CarabinerOptions.defaults()
+                .with(Map.of("data.dir", TestDirectories.create(), "cluster.raft", "1"))
+                .with(settings);
         assertThatThrownBy(() -> Vertx.builder()
                         .withClusterManager(new CarabinerClusterManager(options))
                         .buildClustered()

@@ -1,6 +1,7 @@
 package dev.carabiner.internal.gateway.server;
 
 import dev.carabiner.TestJvm;
+import dev.carabiner.cluster.TestDirectories;
 import java.io.IOException;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -26,6 +27,8 @@ record MemberProcess(Process process, int port) implements AutoCloseable {
                 "-Djava.util.concurrent.ForkJoinPool.common.parallelism=4",
                 "dev.carabiner.internal.cli.Main",
                 "node",
+                "--data-dir",
+                TestDirectories.create(),
                 "--port",
                 "0",
                 "--cluster-port",
