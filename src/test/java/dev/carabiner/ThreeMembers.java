@@ -4,6 +4,7 @@ import com.hazelcast.core.HazelcastInstance;
 import dev.carabiner.build.StartTimeout;
 import dev.carabiner.cluster.ClusterSettings;
 import dev.carabiner.cluster.TestCluster;
+import dev.carabiner.cluster.TestDirectories;
 import dev.carabiner.config.CarabinerOptions;
 import io.vertx.core.Future;
 import io.vertx.core.VertxOptions;
@@ -116,6 +117,12 @@ public final class ThreeMembers implements AutoCloseable {
                 index,
                 Carabiner.join(new VertxOptions(), options.get(index).with("http.port", Integer.toString(httpPort)))
                         .await(60, TimeUnit.SECONDS));
+    }
+
+    /** Like {@link #restart}, but the member has lost its data directory. */
+    public void restartEmpty(int index) throws Exception {
+        options.set(index, options.get(index).with("data.dir", TestDirectories.create()));
+        restart(index);
     }
 
     /**

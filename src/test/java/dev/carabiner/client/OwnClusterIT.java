@@ -105,7 +105,7 @@ final class OwnClusterIT {
     }
 
     @Test
-    void restartInMemory_isFollowed_althoughMostAddressesAreDead() {
+    void restartWithoutState_isFollowed_althoughMostAddressesAreDead() {
         FakeMember second = member(RESTARTED);
         FakeMember first = member(OWN, second);
         FakeMember third = member(OWN);

@@ -11,13 +11,11 @@ import dev.carabiner.Warnings;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests a client whose addresses lead to two real clusters of one name. */
 @ExtendWith(VertxExtension.class)
@@ -38,8 +36,8 @@ final class TwoClustersIT {
     }
 
     @Test
-    void waiter_getsNoHeldLockFromTheOtherCluster_andReturnsToItsOwn(Vertx vertx, @TempDir Path data) throws Exception {
-        try (ThreeMembers own = ThreeMembers.start(1, 0, Map.of("cluster.name", name, "data.dir", data.toString()));
+    void waiter_getsNoHeldLockFromTheOtherCluster_andReturnsToItsOwn(Vertx vertx) throws Exception {
+        try (ThreeMembers own = ThreeMembers.start(1, 0, Map.of("cluster.name", name));
                 ThreeMembers other = ThreeMembers.start(1, 0, Map.of("cluster.name", name));
                 Warnings warnings = Warnings.open()) {
             CarabinerClient client = connect(vertx, own, other);
@@ -63,7 +61,7 @@ final class TwoClustersIT {
     }
 
     @Test
-    void restartInMemory_losesALeaseWithoutRenewalAtOnce_andTheWaitGoesOn(Vertx vertx) throws Exception {
+    void restartWithoutState_losesALeaseWithoutRenewalAtOnce_andTheWaitGoesOn(Vertx vertx) throws Exception {
         try (ThreeMembers own = ThreeMembers.start(1, 0, Map.of("cluster.name", name));
                 ThreeMembers other = ThreeMembers.start(1, 0, Map.of("cluster.name", name))) {
             CarabinerClient client = connect(vertx, own, other);
@@ -71,7 +69,7 @@ final class TwoClustersIT {
             Future<Lease> waiting = client.locks().acquire("a", PATIENT);
 
             await(own.member(0).close());
-            own.restart(0);
+            own.restartEmpty(0);
 
             assertThat(await(held.lost())).isEqualTo(Lease.Loss.GONE);
             assertThat(await(waiting).token()).isGreaterThan(held.token());

@@ -52,6 +52,7 @@ class BankIT {
         command.environment()
                 .putAll(Map.of(
                         "CARABINER_CLUSTER_NAME", "visits-" + UUID.randomUUID(),
+                        "CARABINER_DATA_DIR", folder.resolve("data").toString(),
                         "CARABINER_CLUSTER_PORT", "0",
                         "CARABINER_HTTP_PORT", "0",
                         "CARABINER_CLUSTER_MESH_PORT", "0"));

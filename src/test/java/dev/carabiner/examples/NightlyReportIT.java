@@ -12,6 +12,7 @@ import dev.carabiner.config.CarabinerOptions;
 import io.vertx.core.Future;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeoutException;
@@ -19,14 +20,16 @@ import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 final class NightlyReportIT {
     private static Carabiner member;
 
     @BeforeAll
-    static void startMember() throws TimeoutException {
+    static void startMember(@TempDir Path data) throws TimeoutException {
         CarabinerOptions options = CarabinerOptions.defaults()
                 .with(Map.of(
+                        "data.dir", data.toString(),
                         "cluster.name", "test-" + UUID.randomUUID(),
                         "cluster.port", "0",
                         "cluster.meshPort", "0",

@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.carabiner.Carabiner;
 import dev.carabiner.client.BlockingClient;
+import dev.carabiner.cluster.ClusterSettings;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.config.CarabinerOptions;
 import io.vertx.core.VertxOptions;
@@ -64,17 +65,8 @@ final class CarabinerLockProviderIT {
     }
 
     private static Carabiner join() {
-        Map<String, String> settings = Map.of(
-                "cluster.name",
-                "test-" + UUID.randomUUID(),
-                "cluster.port",
-                "0",
-                "cluster.meshPort",
-                "0",
-                "http.port",
-                "0");
-        return TestCluster.await(
-                Carabiner.join(new VertxOptions(), CarabinerOptions.defaults().with(settings)));
+        CarabinerOptions options = new ClusterSettings(1, Map.of("http.port", "0")).nextMember(Map.of());
+        return TestCluster.await(Carabiner.join(new VertxOptions(), options));
     }
 
     @AfterAll

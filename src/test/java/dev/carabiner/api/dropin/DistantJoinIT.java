@@ -2,8 +2,10 @@ package dev.carabiner.api.dropin;
 
 import static dev.carabiner.cluster.TestCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.carabiner.Warnings;
+import dev.carabiner.cluster.TestDirectories;
+import dev.carabiner.internal.hazelcast.ClusterMember;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetClient;
@@ -13,24 +15,23 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A member that may serve alone joins one whose responses take a while. */
+/** A member that takes itself for the only voter meets one whose responses take a while. */
 @ExtendWith(VertxExtension.class)
 final class DistantJoinIT {
     /** Longer than a tick of the consensus, and far shorter than the timeouts of the mesh. */
     private static final long DELAY_MILLIS = 400;
 
     @Test
-    void member_thatAwaitsTheIdOfAConnectedPeer_formsNoSecondGroup(Vertx vertx) throws Exception {
-        try (PlainMembers members = new PlainMembers(3, Map.of());
-                Warnings warnings = Warnings.open()) {
-            int port = members.settings().nextPort();
-            Vertx first = members.start(Map.of("cluster.meshPort", Integer.toString(port)));
+    void secondVoter_thatAwaitsTheIdOfAConnectedPeer_isRefused_andANonVoterJoins(Vertx vertx) throws Exception {
+        try (PlainMembers members = new PlainMembers(3, Map.of())) {
+            Vertx first = members.start();
             assertThat(count(first)).isEqualTo(1);
+            String relay = "127.0.0.1:" + relayTo(vertx, ClusterMember.of(first).mesh().address().port());
 
-            Vertx second = members.start(Map.of("cluster.join", "127.0.0.1:" + relayTo(vertx, port)));
+            assertThatThrownBy(() -> members.start(Map.of("cluster.join", relay, "data.dir", TestDirectories.create())))
+                    .hasMessageContaining("is the only voter, with another directory");
 
-            assertThat(count(second)).isEqualTo(2);
-            assertThat(warnings.with("another group of this cluster")).isEmpty();
+            assertThat(count(members.start(Map.of("cluster.join", relay)))).isEqualTo(2);
         }
     }
 

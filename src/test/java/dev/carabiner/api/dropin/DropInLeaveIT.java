@@ -33,8 +33,8 @@ final class DropInLeaveIT {
     @Test
     void close_whileVerticlesWorkUnderLocks_keepsTheLocksUntilTheyHaveStopped() throws Exception {
         try (PlainMembers members = new PlainMembers(2, Map.of())) {
-            Vertx closing = members.start();
             Vertx staying = members.start();
+            Vertx closing = members.start();
             AtomicBoolean working = new AtomicBoolean();
             AtomicBoolean nested = new AtomicBoolean();
             closing.deployVerticle(new VerticleBase() {
@@ -125,20 +125,20 @@ final class DropInLeaveIT {
     @Test
     void getLock_whereTheServiceCannotStart_saysWhyAndTriesAgainNextTime() throws Exception {
         try (PlainMembers members = new PlainMembers(2, Map.of("name", "twin"))) {
-            Vertx first = members.start();
-            Vertx second = members.start();
-            lock(first, "named").release();
+            Vertx voter = members.start();
+            Vertx twin = members.start();
+            lock(twin, "named").release();
 
-            assertThatThrownBy(() -> second.sharedData()
+            assertThatThrownBy(() -> voter.sharedData()
                             .getLockWithTimeout("named", 60_000)
                             .await(60, TimeUnit.SECONDS))
                     .isInstanceOf(IllegalStateException.class)
                     .hasMessageContaining("lock: named (expected: a lock service, but it did not start: ")
                     .hasMessageContaining("twin");
-            assertThat(second.deploymentIDs()).as("what the start left behind").isEmpty();
+            assertThat(voter.deploymentIDs()).as("what the start left behind").isEmpty();
 
-            first.close().await(60, TimeUnit.SECONDS);
-            lock(second, "named").release();
+            twin.close().await(60, TimeUnit.SECONDS);
+            lock(voter, "named").release();
         }
     }
 

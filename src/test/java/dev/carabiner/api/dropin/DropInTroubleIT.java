@@ -1,13 +1,11 @@
 package dev.carabiner.api.dropin;
 
-import static dev.carabiner.api.dropin.HazelcastApplications.meshApart;
 import static dev.carabiner.cluster.TestCluster.await;
 import static dev.carabiner.cluster.TestCluster.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.carabiner.Warnings;
-import dev.carabiner.client.ClientHealth;
 import dev.carabiner.client.ClientHealth.Status;
 import dev.carabiner.cluster.CarabinerClusterManager;
 import dev.carabiner.internal.hazelcast.ClusterMember;
@@ -34,42 +32,34 @@ final class DropInTroubleIT {
     private final Warnings warnings = Warnings.open();
 
     @Test
-    void member_thatCannotReachAListedOne_waitsAndNamesIt_untilThatWithdraws() {
-        Vertx first = applications.start(new CarabinerClusterManager(applications.instance(0), meshApart()));
-        String address = ClusterMember.of(first).clusterAddress();
-        await(ClusterMember.of(first).registersReady());
-        await(ClusterMember.of(first).mesh().close()); // Its port refuses now, as a firewall would.
+    void application_thatCannotReachItsVoter_waitsAndSaysSo_untilThatIsThere() {
+        CarabinerClusterManager voter = applications.onInstance(0, Map.of()); // Only its Hazelcast runs.
         CarabinerClusterManager manager = applications.manager(1, Map.of());
         Vertx second = applications.start(manager);
 
-        assertThatThrownBy(() -> await(second.sharedData().getLock("shared")))
-                .hasMessageContainingAll("Timed out waiting to get lock shared", "cannot reach: " + address);
-        awaitUntil("a warning", () -> !warnings.with("cannot reach: " + address).isEmpty());
-        assertThat(await(manager.checkHealth()))
-                .returns(Status.DOWN, ClientHealth::status)
-                .asString()
-                .contains(address);
+        assertThatThrownBy(() -> await(second.sharedData().getLockWithTimeout("shared", 100)))
+                .hasMessageContainingAll("Timed out waiting to get lock shared", "waiting for the voters");
+        assertThat(await(manager.checkHealth()).status()).isEqualTo(Status.DOWN);
 
-        await(first.close()); // Its Hazelcast runs on.
+        applications.start(voter);
         await(second.sharedData().getLockWithTimeout("shared", 30_000)).release();
         awaitUntil("health", () -> await(manager.checkHealth()).status() == Status.UP);
     }
 
     @Test
     void getLock_afterTheQuorumIsLost_timesOutAndNamesTheMissingMember() {
-        CarabinerClusterManager manager = applications.manager(0, Map.of());
-        Vertx first = applications.start(manager);
-        await(first.sharedData().getLockWithTimeout("shared", 30_000)).release();
-        ClusterMember other = ClusterMember.of(applications.start(applications.manager(1, Map.of())));
-        awaitUntil("two voters", () -> other.raftStatus().members() == 2);
+        ClusterMember voter = ClusterMember.of(applications.start(applications.manager(0, Map.of())));
+        CarabinerClusterManager manager = applications.manager(1, Map.of());
+        Vertx other = applications.start(manager);
+        await(other.sharedData().getLockWithTimeout("shared", 30_000)).release();
 
-        await(other.mesh().close());
+        await(voter.mesh().close()); // Its port refuses now, as a firewall would.
 
-        assertThatThrownBy(() -> await(first.sharedData().getLockWithTimeout("shared", 12_000)))
+        assertThatThrownBy(() -> await(other.sharedData().getLockWithTimeout("shared", 12_000)))
                 .cause()
                 .isInstanceOf(VertxException.class)
                 .hasMessageStartingWith("Timed out waiting to get lock shared after 12000 ms")
-                .hasMessageContaining("cannot reach: " + other.clusterAddress());
+                .hasMessageContaining(voter.clusterAddress());
         assertThat(await(manager.checkHealth()).status()).isEqualTo(Status.DOWN);
     }
 

@@ -8,6 +8,7 @@ import com.hazelcast.config.JoinConfig;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import dev.carabiner.cluster.CarabinerClusterManager;
+import dev.carabiner.cluster.ClusterSettings;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.config.CarabinerOptions;
 import io.vertx.core.Vertx;
@@ -21,12 +22,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-/** Up to three applications whose Hazelcast finds the members, on loopback and free ports. */
+/**
+ * Up to three applications whose Hazelcast finds the members, on loopback and free ports. They find
+ * their voters through {@code cluster.join}.
+ */
 final class HazelcastApplications implements AutoCloseable {
     private final String cluster = "test-" + UUID.randomUUID();
     private final List<Integer> ports = List.copyOf(TestCluster.freePorts(3));
     private final Deque<Vertx> started = new ArrayDeque<>();
     private final List<HazelcastInstance> instances = new ArrayList<>();
+    private final ClusterSettings members;
+
+    /** The first application that gets {@link #options} is the only voter. */
+    HazelcastApplications() {
+        this(1);
+    }
+
+    HazelcastApplications(int voters) {
+        this.members = new ClusterSettings(voters, Map.of("cluster.name", cluster));
+    }
+
+    ClusterSettings settings() {
+        return members;
+    }
 
     int port(int index) {
         return ports.get(index);
@@ -71,19 +89,23 @@ final class HazelcastApplications implements AutoCloseable {
         return instances.get(instances.size() - 1);
     }
 
-    /** Settings with which the mesh dials no port but its own and those that Hazelcast tells it. */
-    static CarabinerOptions meshApart() {
-        int port = TestCluster.freePorts(1).remove();
-        return CarabinerOptions.defaults()
-                .with(Map.of("cluster.meshPort", Integer.toString(port), "cluster.join", "127.0.0.1:" + port));
+    /** Returns the options of one more application: these settings, and a place for its locks unless they name one. */
+    CarabinerOptions options(Map<String, String> settings) {
+        return settings.containsKey("remote.members")
+                ? CarabinerOptions.defaults().with(settings)
+                : members.nextMember(settings);
     }
 
     /** Creates a manager that starts its Hazelcast itself. */
     CarabinerClusterManager manager(int index, Map<String, String> settings) {
-        CarabinerClusterManager manager =
-                new CarabinerClusterManager(meshApart().with(settings));
+        CarabinerClusterManager manager = new CarabinerClusterManager(options(settings));
         manager.setConfig(listingMembers(manager.loadConfig(), index));
         return manager;
+    }
+
+    /** Starts a Hazelcast, and creates a manager on it. */
+    CarabinerClusterManager onInstance(int index, Map<String, String> settings) {
+        return new CarabinerClusterManager(instance(index), options(settings));
     }
 
     @Override

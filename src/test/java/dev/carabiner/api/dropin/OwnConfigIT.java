@@ -1,158 +1,113 @@
 package dev.carabiner.api.dropin;
 
+import static dev.carabiner.cluster.TestCluster.await;
+import static dev.carabiner.cluster.TestCluster.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.hazelcast.config.Config;
-import com.hazelcast.config.JoinConfig;
+import dev.carabiner.ChildProcess;
+import dev.carabiner.TestJvm;
+import dev.carabiner.ThreeMembers;
+import dev.carabiner.api.dropin.ConfiguredApplication.Way;
 import dev.carabiner.cluster.CarabinerClusterManager;
-import dev.carabiner.cluster.TestCluster;
-import io.vertx.core.Future;
+import dev.carabiner.internal.hazelcast.ClusterMember;
 import io.vertx.core.Vertx;
-import io.vertx.core.VertxOptions;
-import io.vertx.core.eventbus.EventBusOptions;
 import io.vertx.core.shareddata.Counter;
-import io.vertx.core.shareddata.Lock;
-import java.io.IOException;
-import java.net.URL;
-import java.net.URLClassLoader;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.UUID;
-import java.util.stream.Collectors;
+import java.util.Map;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * Tests applications that pass their own Hazelcast configuration to the cluster manager, and change
- * nothing else.
- */
+/** Tests where the locks live for applications that configure Hazelcast themselves, in each of the ways. */
 final class OwnConfigIT {
-    private static final String CLUSTER = "test-" + UUID.randomUUID();
+    @TempDir
+    private Path folder;
 
-    /** A typical configuration: addresses, ports, a name, and the number of Raft members. */
-    private static Config config(List<Integer> ports, int index, int raft) {
-        Config config = new Config();
-        config.setClusterName(CLUSTER + "-" + raft);
-        config.setProperty("hazelcast.wait.seconds.before.join", "0");
-        config.setProperty("hazelcast.phone.home.enabled", "false");
-        config.getJetConfig().setEnabled(false);
-        config.getCPSubsystemConfig().setCPMemberCount(raft);
-        config.getNetworkConfig().setPort(ports.get(index)).setPortAutoIncrement(false);
-        config.getNetworkConfig().getInterfaces().setEnabled(true).addInterface("127.0.0.1");
-        JoinConfig join = config.getNetworkConfig().getJoin();
-        join.getAutoDetectionConfig().setEnabled(false);
-        join.getMulticastConfig().setEnabled(false);
-        join.getTcpIpConfig().setEnabled(true).setConnectionTimeoutSeconds(1);
-        ports.forEach(port -> join.getTcpIpConfig().addMember("127.0.0.1:" + port));
-        return config;
-    }
+    @ParameterizedTest
+    @EnumSource
+    void threeVoters_inTheJoinList_shareLocksAndCounters(Way way) throws Exception {
+        try (HazelcastApplications applications = new HazelcastApplications(3)) {
+            List<Vertx> others = List.of(start(applications, way, 0), start(applications, way, 1));
+            Map<String, String> settings = new HashMap<>(applications.settings().common());
+            settings.put(
+                    "cluster.meshPort", Integer.toString(applications.settings().nextPort()));
+            settings.put("cluster.host", "127.0.0.1");
 
-    private static List<Vertx> start(int count, int raft) {
-        List<Integer> ports = List.copyOf(TestCluster.freePorts(count));
-        VertxOptions options = new VertxOptions().setEventBusOptions(new EventBusOptions().setHost("127.0.0.1"));
-        List<Future<Vertx>> starting = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            starting.add(Vertx.builder()
-                    .with(options)
-                    .withClusterManager(new CarabinerClusterManager(config(ports, i, raft)))
-                    .buildClustered());
-        }
-        return starting.stream().map(TestCluster::await).toList();
-    }
+            try (ChildProcess third = ConfiguredApplication.start(folder, way, config(applications, 2), settings)) {
+                assertThat(outcome(third)).isEqualTo(ConfiguredApplication.HELD);
 
-    private static void close(List<Vertx> members) {
-        members.forEach(member -> assertThat(TestCluster.await(member.close())).isNull());
-    }
-
-    private static Future<Lock> lock(Vertx member) {
-        return member.sharedData().getLockWithTimeout("shared", 30_000);
-    }
-
-    /** Takes one lock on all members in turn, and uses a counter too. */
-    private static void assertServed(List<Vertx> members) {
-        Lock held = TestCluster.await(lock(members.get(0)));
-        Future<Lock> next = lock(members.get(1));
-        assertThatThrownBy(() -> TestCluster.await(members.get(1).sharedData().getLockWithTimeout("shared", 100)))
-                .hasMessageContaining("Timed out waiting to get lock shared");
-        assertThat(next.isComplete()).isFalse();
-        held.release();
-        TestCluster.await(next).release();
-        for (int i = 0; i < members.size(); i++) {
-            Vertx member = members.get(i);
-            TestCluster.await(lock(member)).release();
-            assertThat(TestCluster.await(member.sharedData().getCounter("votes").compose(Counter::incrementAndGet)))
-                    .isEqualTo(i + 1);
+                for (int i = 0; i < others.size(); i++) {
+                    Vertx other = others.get(i);
+                    assertHeldElsewhere(other);
+                    assertThat(count(other)).isEqualTo(i + 1);
+                    awaitUntil(
+                            "three voters",
+                            () -> ClusterMember.of(other).raftStatus().members() == 3);
+                }
+            }
         }
     }
 
-    @Test
-    void getLock_withoutRaft_isServed() {
-        List<Vertx> members = start(2, 0);
-        try {
-            assertServed(members);
-        } finally {
-            close(members);
+    @ParameterizedTest
+    @EnumSource
+    void threeVoters_withoutAJoinList_areRefused(Way way) throws Exception {
+        try (HazelcastApplications applications = new HazelcastApplications();
+                ChildProcess voter = ConfiguredApplication.start(
+                        folder, way, config(applications, 0), Map.of("cluster.raft", "3"))) {
+            assertThat(outcome(voter)).contains("cluster.join: not set (expected: the hosts of the voters");
         }
     }
 
-    @Test
-    void getLock_withRaft_isServed() {
-        List<Vertx> members = start(3, 3);
-        try {
-            assertServed(members);
-        } finally {
-            close(members);
+    @ParameterizedTest
+    @EnumSource(names = {"CLUSTER_XML", "CONFIG"})
+    void cpMemberCount_withoutAJoinList_isRefusedAsSoManyVoters(Way way) throws Exception {
+        try (HazelcastApplications applications = new HazelcastApplications()) {
+            Config config = config(applications, 0);
+            config.getCPSubsystemConfig().setCPMemberCount(3);
+
+            try (ChildProcess voter = ConfiguredApplication.start(folder, way, config, Map.of())) {
+                assertThat(outcome(voter)).contains("cluster.join: not set (expected: the hosts of the voters");
+            }
         }
     }
 
-    @Test
-    void getLock_withAClusterXmlThatWasThereBefore_isSharedByItsMembers(@TempDir Path classes) throws Exception {
-        List<Integer> ports = List.copyOf(TestCluster.freePorts(2));
-        String members = ports.stream()
-                .map(port -> "<member>127.0.0.1:" + port + "</member>")
-                .collect(Collectors.joining());
-        List<Future<Vertx>> starting = new ArrayList<>();
-        for (int port : ports) {
-            Files.writeString(classes.resolve("cluster.xml"), """
-                    <hazelcast xmlns="http://www.hazelcast.com/schema/config">
-                      <cluster-name>%s-xml</cluster-name>
-                      <network>
-                        <port auto-increment="false">%d</port>
-                        <join>
-                          <multicast enabled="false"/>
-                          <tcp-ip enabled="true" connection-timeout-seconds="1">%s</tcp-ip>
-                        </join>
-                        <interfaces enabled="true"><interface>127.0.0.1</interface></interfaces>
-                      </network>
-                    </hazelcast>
-                    """.formatted(CLUSTER, port, members));
-            VertxOptions options = new VertxOptions().setEventBusOptions(new EventBusOptions().setHost("127.0.0.1"));
-            starting.add(Vertx.builder()
-                    .with(options)
-                    .withClusterManager(managerWith(classes))
-                    .buildClustered());
-        }
-        List<Vertx> started = starting.stream().map(TestCluster::await).toList();
-        try {
-            assertServed(started);
-        } finally {
-            close(started);
+    @ParameterizedTest
+    @EnumSource
+    void secondOnlyVoter_thatOnlyHazelcastFinds_isRefused(Way way) throws Exception {
+        try (HazelcastApplications applications = new HazelcastApplications()) {
+            Vertx first = start(applications, way, 0);
+            assertThat(count(first)).isEqualTo(1);
+
+            try (ChildProcess second = ConfiguredApplication.start(
+                    folder, way, config(applications, 1), Map.of("cluster.raft", "1", "cluster.meshPort", "0"))) {
+                assertThat(outcome(second))
+                        .contains("data.dir: the member at 127.0.0.1:" + applications.port(0) + " is the only voter");
+                assertThat(count(first)).isEqualTo(2);
+            }
         }
     }
 
-    /** Creates a manager as an application does that has this directory in its class path. */
-    private static CarabinerClusterManager managerWith(Path classes) throws IOException {
-        Thread here = Thread.currentThread();
-        ClassLoader usual = here.getContextClassLoader();
-        try (URLClassLoader application =
-                new URLClassLoader(new URL[] {classes.toUri().toURL()}, usual)) {
-            here.setContextClassLoader(application);
-            return new CarabinerClusterManager();
-        } finally {
-            here.setContextClassLoader(usual);
+    @ParameterizedTest
+    @EnumSource
+    void remoteMembers_serveTheLocks(Way way) throws Exception {
+        try (ThreeMembers node = ThreeMembers.start(1, 0, Map.of());
+                HazelcastApplications applications = new HazelcastApplications()) {
+            Map<String, String> settings = Map.of("remote.members", node.member(0).http(), "data.dir", "");
+            CarabinerClusterManager first =
+                    applications.manager(0, Map.of("remote.members", node.member(0).http()));
+            Vertx other = applications.start(first);
+
+            try (ChildProcess second = ConfiguredApplication.start(folder, way, config(applications, 1), settings)) {
+                assertThat(outcome(second)).isEqualTo(ConfiguredApplication.HELD);
+                assertHeldElsewhere(other);
+                assertThat(first.getNodes()).hasSize(2);
+            }
         }
     }
 
@@ -164,5 +119,34 @@ final class OwnConfigIT {
         assertThatThrownBy(() -> new CarabinerClusterManager(config))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("cluster.raft: 4 (expected: ");
+    }
+
+    /** Starts an application in this JVM. Only one on its own instance has no attributes that tell its settings. */
+    private static Vertx start(HazelcastApplications applications, Way way, int index) {
+        return applications.start(
+                way == Way.OWN_INSTANCE
+                        ? applications.onInstance(index, Map.of())
+                        : applications.manager(index, Map.of()));
+    }
+
+    private static Config config(HazelcastApplications applications, int index) {
+        return applications.listingMembers(new Config(), index);
+    }
+
+    private static String outcome(ChildProcess application) throws InterruptedException {
+        Predicate<String> isOutcome =
+                line -> line.equals(ConfiguredApplication.HELD) || line.startsWith(ConfiguredApplication.FAILED);
+        application.awaitLine(isOutcome, TestJvm.TIMEOUT);
+        return application.out().stream().filter(isOutcome).findFirst().orElseThrow();
+    }
+
+    private static void assertHeldElsewhere(Vertx application) {
+        await(application.sharedData().getLockWithTimeout("free", 30_000)).release();
+        assertThatThrownBy(() -> await(application.sharedData().getLockWithTimeout(ConfiguredApplication.LOCK, 100)))
+                .hasMessageContaining("Timed out waiting to get lock " + ConfiguredApplication.LOCK);
+    }
+
+    private static long count(Vertx application) {
+        return await(application.sharedData().getCounter("votes").compose(Counter::incrementAndGet));
     }
 }

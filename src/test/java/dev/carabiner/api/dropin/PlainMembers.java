@@ -22,7 +22,12 @@ public final class PlainMembers implements AutoCloseable {
     private final ClusterSettings settings;
     private final List<Vertx> members = new ArrayList<>();
 
-    /** @param count how many members will start. The join list names the first two */
+    /**
+     * The first member is the only voter, so it must stay while others use locks or join. With
+     * {@code cluster.raft} or {@code remote.members}, the join list names the first two.
+     *
+     * @param count how many members will start
+     */
     public PlainMembers(int count, Map<String, String> settings) {
         this.settings = new ClusterSettings(Math.min(count, 2), settings);
     }

@@ -155,6 +155,8 @@ final class QuietLogIT {
                         cluster,
                         "CARABINER_CLUSTER_JOIN",
                         ports.stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(",")),
+                        "CARABINER_DATA_DIR",
+                        directory.resolve("data-" + processes.size()).toString(),
                         "CARABINER_CLUSTER_PORT",
                         "0",
                         "CARABINER_CLUSTER_MESH_PORT",

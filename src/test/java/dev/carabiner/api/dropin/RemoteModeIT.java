@@ -1,6 +1,5 @@
 package dev.carabiner.api.dropin;
 
-import static dev.carabiner.api.dropin.HazelcastApplications.meshApart;
 import static dev.carabiner.cluster.TestCluster.await;
 import static dev.carabiner.cluster.TestCluster.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -109,9 +108,8 @@ final class RemoteModeIT {
     }
 
     @Test
-    void application_startedWhileTheClusterIsDown_servesLater_andKeepsItsLockThroughARestart(@TempDir Path data)
-            throws Exception {
-        try (ThreeMembers durable = ThreeMembers.start(1, 0, Map.of("data.dir", data.toString()))) {
+    void application_startedWhileTheClusterIsDown_servesLater_andKeepsItsLockThroughARestart() throws Exception {
+        try (ThreeMembers durable = ThreeMembers.start(1, 0, Map.of())) {
             CarabinerClusterManager manager = applications.manager(0, remote(durable));
             await(durable.member(0).close());
             Vertx vertx = applications.start(manager);
@@ -206,8 +204,7 @@ final class RemoteModeIT {
     void application_whoseAddressesLeadToAnotherCluster_takesNothingUntilTheOthersHaveLeft(boolean sameName)
             throws Exception {
         String name = ClusterMember.of(node.member(0).vertx()).clusterName();
-        Vertx first = applications.start(new CarabinerClusterManager(
-                applications.instance(0), meshApart().with(remote(node))));
+        Vertx first = applications.start(applications.onInstance(0, remote(node)));
         assertThat(await(count(first))).isEqualTo(1);
         try (ThreeMembers other = ThreeMembers.start(1, 0, sameName ? Map.of("cluster.name", name) : Map.of())) {
             CarabinerClusterManager manager = applications.manager(1, remote(other));
@@ -228,8 +225,7 @@ final class RemoteModeIT {
     @Test
     void newcomer_thatMissedTheChoiceOfAnother_givesWayOnceThatEntryIsRestored() throws Exception {
         HazelcastInstance hazelcast = applications.instance(0);
-        CarabinerClusterManager first =
-                new CarabinerClusterManager(hazelcast, meshApart().with(remote(node)));
+        CarabinerClusterManager first = new CarabinerClusterManager(hazelcast, applications.options(remote(node)));
         assertThat(await(count(applications.start(first)))).isEqualTo(1);
         try (ThreeMembers other = ThreeMembers.start(1, 0, Map.of())) {
             CarabinerClusterManager newcomer = applications.manager(1, remote(other));
@@ -250,17 +246,17 @@ final class RemoteModeIT {
     }
 
     @Test
-    void applications_followARestartInMemory_together() throws Exception {
-        try (ThreeMembers inMemory = ThreeMembers.start(1, 0, Map.of());
+    void applications_followARestartWithoutState_together() throws Exception {
+        try (ThreeMembers forgetful = ThreeMembers.start(1, 0, Map.of());
                 Warnings warnings = Warnings.open()) {
-            Vertx first = applications.start(applications.manager(0, remote(inMemory)));
-            Vertx second = applications.start(applications.manager(1, remote(inMemory)));
+            Vertx first = applications.start(applications.manager(0, remote(forgetful)));
+            Vertx second = applications.start(applications.manager(1, remote(forgetful)));
             assertThat(await(lock(first, 30_000))).isNotNull();
             assertThat(await(count(second))).isEqualTo(1);
             Future<Lock> waiting = lock(second, 120_000);
 
-            await(inMemory.member(0).close());
-            inMemory.restart(0);
+            await(forgetful.member(0).close());
+            forgetful.restartEmpty(0);
 
             await(waiting).release();
             await(lock(first, 30_000)).release();
@@ -278,8 +274,8 @@ final class RemoteModeIT {
         assertThatThrownBy(() -> applications.start(applications.manager(
                         1, Map.of("remote.members", node.member(0).http()))))
                 .hasMessageContainingAll("(expected: remote:" + prefix, "remote.prefix");
-        assertThatThrownBy(() -> applications.start(new CarabinerClusterManager(applications.instance(2), meshApart())))
-                .hasMessageContainingAll("cluster.raft: auto (expected: remote:" + prefix, "remote.members");
+        assertThatThrownBy(() -> applications.start(applications.onInstance(2, Map.of())))
+                .hasMessageContainingAll("cluster.raft: 1 (expected: remote:" + prefix, "remote.members");
     }
 
     @Test
@@ -318,8 +314,7 @@ final class RemoteModeIT {
 
         assertThatThrownBy(() -> await(vertx.sharedData().getAsyncMap("carabiner.registers")))
                 .hasMessageContaining("only a member has the ring");
-        assertThatThrownBy(() ->
-                        await(Carabiner.join(new VertxOptions(), meshApart().with(remote(node)))))
+        assertThatThrownBy(() -> await(Carabiner.join(new VertxOptions(), applications.options(remote(node)))))
                 .hasMessageContaining("only a member has the ring");
         assertThatThrownBy(() -> await(vertx.sharedData().getLock("x".repeat(500))))
                 .cause()

@@ -105,11 +105,15 @@ final class StockComparisonIT {
         shops.add(shop.await(Pattern.compile("serves (http\\S+)")).group(1));
     }
 
-    /** A process that replaces another one gets its ports. */
+    /** The first process is the only voter. A process that replaces another one gets its ports. */
     private Map<String, String> nextSettings() {
         return Map.of(
                 "CARABINER_CLUSTER_NAME",
                 cluster,
+                "CARABINER_CLUSTER_RAFT",
+                "1",
+                "CARABINER_DATA_DIR",
+                processes.isEmpty() ? logs.resolve("data").toString() : "",
                 "CARABINER_CLUSTER_JOIN",
                 "127.0.0.1:" + ports.get(0),
                 "CARABINER_CLUSTER_MESH_PORT",

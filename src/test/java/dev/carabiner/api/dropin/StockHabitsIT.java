@@ -1,6 +1,5 @@
 package dev.carabiner.api.dropin;
 
-import static dev.carabiner.api.dropin.HazelcastApplications.meshApart;
 import static dev.carabiner.cluster.TestCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.MapConfig;
 import com.hazelcast.core.HazelcastInstance;
-import com.hazelcast.map.MapInterceptor;
 import dev.carabiner.Warnings;
 import dev.carabiner.cluster.CarabinerClusterManager;
 import dev.carabiner.cluster.TestCluster;
@@ -20,8 +18,6 @@ import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -86,10 +82,8 @@ final class StockHabitsIT {
 
     @Test
     void setConfig_withAListOfMembers_usesIt() {
-        CarabinerClusterManager first = new CarabinerClusterManager(meshApart());
-        first.setConfig(applications.listingMembers(first.loadConfig(), 0));
-        CarabinerClusterManager second = new CarabinerClusterManager(meshApart());
-        second.setConfig(applications.listingMembers(second.loadConfig(), 1));
+        CarabinerClusterManager first = applications.manager(0, Map.of());
+        CarabinerClusterManager second = applications.manager(1, Map.of());
 
         assertOneCluster(applications.start(first), applications.start(second));
         assertThat(second.getHazelcastInstance()
@@ -102,64 +96,18 @@ final class StockHabitsIT {
 
     @Test
     void manager_withARunningHazelcast_comparesSettingsServesAndLeavesItRunning() {
-        Vertx first = applications.start(new CarabinerClusterManager(applications.instance(0), meshApart()));
+        Vertx first = applications.start(applications.onInstance(0, Map.of()));
         HazelcastInstance second = applications.instance(1);
 
         assertThatThrownBy(() -> applications.start(
-                        new CarabinerClusterManager(second, meshApart().with("locks.shards", "16"))))
+                        new CarabinerClusterManager(second, applications.options(Map.of("locks.shards", "16")))))
                 .cause()
                 .hasMessageStartingWith("locks.shards: 16 (expected: ");
-        Vertx other = applications.start(new CarabinerClusterManager(second, meshApart()));
+        Vertx other = applications.start(new CarabinerClusterManager(second, applications.options(Map.of())));
         assertOneCluster(first, other);
         await(other.close());
 
         assertThat(second.getMap("news").get("today")).isEqualTo("hello");
-    }
-
-    @Test
-    void manager_whileHazelcastIsSlowToTellAddresses_formsNoSecondGroup() {
-        Vertx first = applications.start(new CarabinerClusterManager(applications.instance(0), meshApart()));
-        await(first.sharedData().getLockWithTimeout("shared", 30_000)).release();
-        HazelcastInstance second = applications.instance(1);
-        String slow = second.getMap("__vertx.nodeInfo").addInterceptor(new SlowReads());
-
-        try (Warnings warnings = Warnings.open()) {
-            Vertx other = applications.start(new CarabinerClusterManager(second, meshApart()));
-            second.getMap("__vertx.nodeInfo").removeInterceptor(slow);
-            assertOneCluster(first, other);
-            assertThat(warnings.with("another group of this cluster")).isEmpty();
-        }
-    }
-
-    private static final class SlowReads implements MapInterceptor {
-        private static final long serialVersionUID = 1;
-
-        @Override
-        public Object interceptGet(Object value) {
-            new CompletableFuture<>()
-                    .completeOnTimeout("late", 600, TimeUnit.MILLISECONDS)
-                    .join();
-            return value;
-        }
-
-        @Override
-        public Object interceptPut(Object old, Object value) {
-            return value;
-        }
-
-        @Override
-        public Object interceptRemove(Object value) {
-            return value;
-        }
-
-        @Override
-        public void afterGet(Object value) {}
-
-        @Override
-        public void afterPut(Object value) {}
-
-        @Override
-        public void afterRemove(Object value) {}
     }
 
     @Test

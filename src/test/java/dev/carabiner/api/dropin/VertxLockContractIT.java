@@ -34,7 +34,8 @@ public class VertxLockContractIT extends ClusteredAsynchronousLockTest {
     private static List<Vertx> shared;
     private static Map<String, String> settings = Map.of();
 
-    private final PlainMembers members = new PlainMembers(numNodes, Map.of());
+    /** For the tests that close a member. The locks outlast it at the operated node. */
+    private final PlainMembers members = applications();
 
     @BeforeClass
     public static void startShared() throws Exception {
@@ -45,8 +46,12 @@ public class VertxLockContractIT extends ClusteredAsynchronousLockTest {
     static void startShared(Function<ThreeMembers, Map<String, String>> remote) throws Exception {
         operated = ThreeMembers.start(1, 0, Map.of());
         settings = remote.apply(operated);
-        lasting = settings.isEmpty() ? PlainMembers.beside(operated) : new PlainMembers(3, settings);
+        lasting = applications();
         shared = lasting.start(3, new VertxOptions());
+    }
+
+    private static PlainMembers applications() {
+        return settings.isEmpty() ? PlainMembers.beside(operated) : new PlainMembers(3, settings);
     }
 
     @AfterClass
@@ -57,7 +62,7 @@ public class VertxLockContractIT extends ClusteredAsynchronousLockTest {
 
     @Override
     protected ClusterManager getClusterManager() {
-        return members.manager(settings);
+        return members.manager(Map.of());
     }
 
     @Override

@@ -15,7 +15,8 @@ public final class VertxRemoteCounterContractIT extends ClusteredSharedCounterTe
     /** Each test expects new counters. */
     private final String prefix = UUID.randomUUID() + "/";
 
-    private final PlainMembers members = new PlainMembers(numNodes, Map.of());
+    private final PlainMembers members =
+            new PlainMembers(numNodes, Map.of("remote.members", node.member(0).http(), "remote.prefix", prefix));
 
     @BeforeClass
     public static void startNode() throws Exception {
@@ -29,6 +30,6 @@ public final class VertxRemoteCounterContractIT extends ClusteredSharedCounterTe
 
     @Override
     protected ClusterManager getClusterManager() {
-        return members.manager(Map.of("remote.members", node.member(0).http(), "remote.prefix", prefix));
+        return members.manager(Map.of());
     }
 }

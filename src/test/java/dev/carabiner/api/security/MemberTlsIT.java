@@ -18,6 +18,7 @@ import dev.carabiner.client.BlockingClient;
 import dev.carabiner.client.CarabinerClient;
 import dev.carabiner.client.ClientOptions;
 import dev.carabiner.cluster.CarabinerClusterManager;
+import dev.carabiner.cluster.ClusterSettings;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.config.InvalidOptionException;
@@ -360,7 +361,7 @@ class MemberTlsIT {
     @Test
     void plainVertx_thatWasNotGivenTheSetting_doesNotJoin() {
         CarabinerClusterManager manager =
-                new CarabinerClusterManager(CarabinerOptions.defaults().with(cluster("own", "members.pem")));
+                new CarabinerClusterManager(new ClusterSettings(1, cluster("own", "members.pem")).nextMember(Map.of()));
 
         assertThatThrownBy(() -> Vertx.builder()
                         .withClusterManager(manager)

@@ -7,34 +7,20 @@ import dev.carabiner.Carabiner;
 import dev.carabiner.Lease;
 import dev.carabiner.LockOptions;
 import dev.carabiner.client.CarabinerClient;
-import dev.carabiner.config.CarabinerOptions;
+import dev.carabiner.cluster.ClusterSettings;
 import io.vertx.core.Future;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.json.JsonObject;
 import java.util.Map;
-import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 final class KeylessMemberIT {
     @Test
     void clusterWithoutKeys_hasAnEmptyRing_andServesLocksAndEntities() {
-        Carabiner member = await(Carabiner.join(
-                new VertxOptions(),
-                CarabinerOptions.defaults()
-                        .with(Map.of(
-                                "cluster.name",
-                                "test-" + UUID.randomUUID(),
-                                "cluster.port",
-                                "0",
-                                "cluster.meshPort",
-                                "0",
-                                "http.port",
-                                "0",
-                                "ring.keys",
-                                "false",
-                                "locks.spread",
-                                "true"))));
+        Map<String, String> settings = Map.of("http.port", "0", "ring.keys", "false", "locks.spread", "true");
+        Carabiner member =
+                await(Carabiner.join(new VertxOptions(), new ClusterSettings(1, settings).nextMember(Map.of())));
         Future<Void> parked =
                 member.keyed().entities("no host").send("key", 1, new DeliveryOptions().setSendTimeout(600_000));
         try {

@@ -28,6 +28,7 @@ import dev.carabiner.client.AsyncClient;
 import dev.carabiner.client.BlockingClient;
 import dev.carabiner.client.CarabinerClient;
 import dev.carabiner.client.ClientOptions;
+import dev.carabiner.cluster.ClusterSettings;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.config.CarabinerOptions;
 import io.vertx.core.Future;
@@ -87,18 +88,8 @@ final class AfterCloseIT {
     @ValueSource(booleans = {false, true})
     @SuppressWarnings("deprecation")
     void everyMethod_afterTheEnd_neitherHangsNorThrowsInPlaceOfAFuture(boolean withVertx) throws Exception {
-        Carabiner member = TestCluster.await(Carabiner.join(
-                new VertxOptions(),
-                CarabinerOptions.defaults()
-                        .with(Map.of(
-                                "cluster.name",
-                                "test-" + UUID.randomUUID(),
-                                "cluster.port",
-                                "0",
-                                "cluster.meshPort",
-                                "0",
-                                "http.port",
-                                "0"))));
+        CarabinerOptions options = new ClusterSettings(1, Map.of("http.port", "0")).nextMember(Map.of());
+        Carabiner member = TestCluster.await(Carabiner.join(new VertxOptions(), options));
         Vertx vertx = Vertx.vertx();
         try (BlockingClient blocking = BlockingClient.connect(member.http())) {
             CarabinerClient client = TestCluster.await(CarabinerClient.connect(vertx, member.http()));

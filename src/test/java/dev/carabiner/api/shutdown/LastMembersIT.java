@@ -8,7 +8,7 @@ import dev.carabiner.Carabiner;
 import dev.carabiner.MemberState;
 import dev.carabiner.SingletonDeployment;
 import dev.carabiner.ThreeMembers;
-import dev.carabiner.cluster.TestCluster;
+import dev.carabiner.cluster.ClusterSettings;
 import dev.carabiner.config.CarabinerOptions;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
@@ -20,7 +20,6 @@ import io.vertx.core.VertxOptions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
@@ -28,14 +27,8 @@ import org.junit.jupiter.api.Test;
 final class LastMembersIT {
     @Test
     void close_ofAMemberAlone_servesUntilItsVerticlesHaveStopped() throws Exception {
-        Map<String, String> settings = Map.of(
-                "cluster.name", "test-" + UUID.randomUUID(),
-                "cluster.port", "0",
-                "cluster.meshPort", "0",
-                "cluster.join", "127.0.0.1:" + TestCluster.freePorts(1).remove(),
-                "http.port", "none");
-        Carabiner member = await(
-                Carabiner.open(new VertxOptions(), CarabinerOptions.defaults().with(settings)));
+        CarabinerOptions options = new ClusterSettings(1, Map.of("http.port", "none")).nextMember(Map.of());
+        Carabiner member = await(Carabiner.open(new VertxOptions(), options));
         try {
             // The member joins from a verticle, and must outlast that one too.
             Promise<Carabiner> joined = Promise.promise();

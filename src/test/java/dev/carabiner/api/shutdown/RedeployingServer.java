@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 
@@ -43,29 +42,18 @@ public final class RedeployingServer {
         }
     }
 
-    /** Runs a member with its mesh at a port. */
+    /** Runs a member with a data directory. Its other settings are in the environment. */
     public static final class WithMember implements Consumer<String> {
         @Override
-        public void accept(String port) {
-            CarabinerOptions options = CarabinerOptions.defaults()
-                    .with(Map.of(
-                            "cluster.name",
-                            "test-" + UUID.randomUUID(),
-                            "cluster.join",
-                            "127.0.0.1:" + port,
-                            "cluster.meshPort",
-                            port,
-                            "cluster.port",
-                            "0",
-                            "http.port",
-                            "0"));
+        public void accept(String directory) {
+            CarabinerOptions options = CarabinerOptions.load(System.getenv(), Map.of("data.dir", directory));
             Carabiner member = Carabiner.join(new VertxOptions(), options).await();
             member.vertx().sharedData().getLock("café").await().release();
             member.close().await();
         }
     }
 
-    /** Takes {@code client JAR URL}, or {@code member JAR PORT}. */
+    /** Takes {@code client JAR URL}, or {@code member JAR DIRECTORY}. */
     public static void main(String[] args) throws Exception {
         Path jar = Path.of(args[1]);
         List<WeakReference<ClassLoader>> loaders = new ArrayList<>();
@@ -82,9 +70,10 @@ public final class RedeployingServer {
     }
 
     /** On a thread that ends, because Vert.x and Netty leave their own objects in each thread that calls them. */
-    private static WeakReference<ClassLoader> deployMember(Path jar, String port) throws Exception {
+    private static WeakReference<ClassLoader> deployMember(Path jar, String directory) throws Exception {
         System.setProperty("io.netty.jfr.enabled", "false"); // As the manual says.
-        FutureTask<WeakReference<ClassLoader>> deployment = new FutureTask<>(() -> deploy(jar, WithMember.class, port));
+        FutureTask<WeakReference<ClassLoader>> deployment =
+                new FutureTask<>(() -> deploy(jar, WithMember.class, directory));
         new Thread(deployment).start();
         return deployment.get();
     }

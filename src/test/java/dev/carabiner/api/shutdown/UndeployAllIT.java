@@ -29,8 +29,8 @@ final class UndeployAllIT {
     @Test
     void dropIn_keepsItsLocksUntilVertxCloses() throws Exception {
         try (PlainMembers members = new PlainMembers(2, Map.of())) {
+            Vertx other = members.start(); // The voter stays.
             Vertx holder = members.start();
-            Vertx other = members.start();
             await(other.sharedData().getLockWithTimeout("warm", 60_000)).release();
             Promise<Lock> held = Promise.promise();
             String unused = await(holder.deployVerticle(context ->
