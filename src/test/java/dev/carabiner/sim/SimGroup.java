@@ -35,12 +35,10 @@ import java.util.stream.Stream;
 
 /**
  * Keeps registers by consensus among the simulated members, with the code of production. Moves the
- * leader from time to time. Three hosts or more are a strict cluster; two have the defaults.
+ * leader from time to time. With one seat, only the first host may vote.
  * Members go by the ids of their processes here. Only the consensus knows their addresses and directories.
  */
 public final class SimGroup {
-    private static final int VOTERS = 3;
-
     /** So small that logs end, and registers are handed over in pieces. */
     static final LogLimits LOG_LIMITS = new LogLimits(300, 64 << 10, 100);
 
@@ -101,8 +99,9 @@ public final class SimGroup {
             this.id = id;
             this.context = context;
             this.journal = journal;
-            SimHost.Settings settings =
-                    SimHost.Settings.of(hosts, plan).with("cluster.priority", priorities.getOrDefault(host(id), 0));
+            SimHost.Settings settings = SimHost.Settings.of(plan.seats() == 1 ? 1 : hosts, plan)
+                    .with("cluster.vote", plan.seats() > 1 || host(id).equals(SimHost.name(0)))
+                    .with("cluster.priority", priorities.getOrDefault(host(id), 0));
             String zone = zones.get(host(id));
             if (zone != null) {
                 settings = settings.with("zone", zone);
@@ -167,16 +166,16 @@ public final class SimGroup {
             scheduler.detail(() -> member + " leads " + generation + " in term " + term);
             if (generation.number() > lastLed) {
                 lastLed = generation.number();
-                events.led(plan.seats() > 1 && generation.voters().size() < plan.seats());
+                events.led(plan.parks(generation));
             }
             firstFloor.ifPresent(floor -> raise(id, floor));
             firstFloor = OptionalLong.empty();
         }
     }
 
-    SimGroup(SimScheduler scheduler, SimNetwork network, int hosts, Events events) {
+    SimGroup(SimScheduler scheduler, SimNetwork network, int hosts, VoterPlan plan, Events events) {
         this.hosts = hosts;
-        this.plan = new VoterPlan(hosts >= VOTERS ? VOTERS : 1);
+        this.plan = plan;
         this.scheduler = scheduler;
         this.network = network;
         this.addresses = new SimAddresses(scheduler, network);
@@ -375,7 +374,7 @@ public final class SimGroup {
     /** Whether all hosts run and stay, and have reached one generation with three of them that has committed. */
     public boolean isComplete() {
         return members.size() == hosts
-                && hosts >= VOTERS
+                && plan.seats() > 1
                 && members.keySet().stream().noneMatch(leaving::contains)
                 && isWhole();
     }
@@ -398,7 +397,7 @@ public final class SimGroup {
         return all.size() == members.size()
                 && all.stream().distinct().count() == 1
                 && all.get(0).number() > lastDeath
-                && all.get(0).members().filter(byVoter::containsKey).count() == Math.min(hosts, VOTERS)
+                && all.get(0).members().filter(byVoter::containsKey).count() == plan.seats()
                 && values.hasCommitted(all.get(0));
     }
 

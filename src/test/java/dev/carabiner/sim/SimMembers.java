@@ -3,6 +3,7 @@ package dev.carabiner.sim;
 import dev.carabiner.Member;
 import dev.carabiner.MemberState;
 import dev.carabiner.internal.base.binary.Format;
+import dev.carabiner.internal.consensus.voters.VoterPlan;
 import dev.carabiner.internal.membership.Membership;
 import dev.carabiner.internal.membership.MembershipPorts;
 import dev.carabiner.internal.membership.MembershipSettings;
@@ -66,10 +67,10 @@ public final class SimMembers {
     /**
      * Lets the members keep the registers themselves, by consensus. Call this before the first one starts.
      *
-     * @param hosts how many {@code cluster.join} names: all, as the guarantees ask
+     * @param hosts how many there are. {@code cluster.join} names all that may vote, as the guarantees ask
      */
-    public SimGroup keepRegisters(int hosts, SimGroup.Events events) {
-        SimGroup here = new SimGroup(scheduler, network, hosts, events);
+    public SimGroup keepRegisters(int hosts, VoterPlan plan, SimGroup.Events events) {
+        SimGroup here = new SimGroup(scheduler, network, hosts, plan, events);
         register.keptBy(here);
         group = Optional.of(here);
         return here;

@@ -113,6 +113,14 @@ public final class ConsensusTestCluster {
         pass(Duration.ofSeconds(10));
     }
 
+    /** Starts two members that serve beside a vacant seat, in a group that the first one forms. */
+    void startPair(String first, String second) {
+        start(first);
+        member(first).formAlone();
+        start(second);
+        pass(Duration.ofSeconds(10));
+    }
+
     void start(String id) {
         ScriptedBus bus = new ScriptedBus((to, message) -> transmit(id, to, message.copy()));
         OpenContacts contacts = new OpenContacts() {

@@ -20,15 +20,15 @@ import org.junit.jupiter.api.Test;
 
 /** Tests how registers and their tokens pass from one group to another. */
 class GroupChangeTest {
-    private static final VoterPlan AUTO = new VoterPlan(1);
     private static final Duration LONG = Duration.ofSeconds(15);
 
-    /** Returns two groups of one member each, of which {@code b} is the younger one. */
+    /** Returns two groups of two members each, of which that of {@code b} is the younger one. */
     private static ConsensusTestCluster twoGroups() {
-        ConsensusTestCluster cluster = new ConsensusTestCluster(AUTO, LogLimits.DEFAULT, "a");
-        cluster.cut = (from, to) -> true;
-        cluster.start("b");
-        cluster.pass(LONG);
+        ConsensusTestCluster cluster = new ConsensusTestCluster();
+        List<String> older = List.of("a", "c");
+        cluster.cut = (from, to) -> older.contains(from) != older.contains(to);
+        cluster.startPair("a", "c");
+        cluster.startPair("b", "d");
         cluster.write("a", number(5));
         cluster.write("b", number(900));
         return cluster;
@@ -51,10 +51,13 @@ class GroupChangeTest {
 
     @Test
     void member_thatGoesOnAlone_raisesTheTokens() {
-        ConsensusTestCluster cluster = new ConsensusTestCluster(AUTO, LogLimits.DEFAULT, "a", "b");
+        ConsensusTestCluster cluster = new ConsensusTestCluster();
+        cluster.startPair("a", "b");
         cluster.write("a", number(5));
 
         cluster.end("a");
+        cluster.pass(LONG);
+        cluster.start("c");
         cluster.pass(LONG);
 
         assertThat(cluster.read("b")).contains(number(6));

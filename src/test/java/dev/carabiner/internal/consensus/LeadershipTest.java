@@ -34,7 +34,8 @@ class LeadershipTest {
     @ValueSource(strings = {"a", "a,b,c"})
     void voter_pausedInTheMiddleOfItsCheck_keepsItsGroup(String ids) {
         String[] members = ids.split(",", -1);
-        ConsensusTestCluster paused = new ConsensusTestCluster(new VoterPlan(1), LogLimits.DEFAULT, members);
+        ConsensusTestCluster paused =
+                new ConsensusTestCluster(new VoterPlan(members.length), LogLimits.DEFAULT, members);
         List<Optional<String>> groups = new ArrayList<>(List.of(paused.group("a")));
 
         paused.pauseMillis = 15_000;

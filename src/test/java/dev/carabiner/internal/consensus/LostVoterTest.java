@@ -52,18 +52,22 @@ class LostVoterTest {
     }
 
     @Test
-    void voterOfAPair_thatGivesUpItsSeatAndBrieflyLosesItsConnection_formsNoEmptyGroup() {
-        ConsensusTestCluster cluster = new ConsensusTestCluster(new VoterPlan(1), LogLimits.DEFAULT, "a", "b");
+    void voter_thatGivesUpItsSeatBesideNewMembers_formsNoEmptyGroupDuringAShortCut() {
+        ConsensusTestCluster cluster = new ConsensusTestCluster("a", "b", "c");
         cluster.write("a", number(5));
+        String failed = followers(cluster).get(0);
+        List<String> fresh = List.of(failed, "d", "e");
 
-        cluster.failApply(followers(cluster).get(0));
-        cluster.cut = (from, to) -> true;
-        cluster.pass(Duration.ofMillis(500));
+        cluster.failApply(failed);
+        cluster.cut = (from, to) -> fresh.contains(from) != fresh.contains(to);
+        cluster.start("d");
+        cluster.start("e");
+        cluster.pass(Duration.ofMillis(1_500));
+        assertThat(cluster.group(failed)).isEmpty();
+
         cluster.cut = (from, to) -> false;
         cluster.pass(LONG);
-
-        assertThat(cluster.read("a")).contains(number(6));
-        assertThat(cluster.read("b")).contains(number(6));
+        assertThat(cluster.read(failed)).contains(number(5));
     }
 
     @Test

@@ -8,12 +8,10 @@ import dev.carabiner.internal.consensus.group.RivalCheck;
 import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.packets.PacketCodec;
 import dev.carabiner.internal.consensus.packets.VotingStatus;
-import dev.carabiner.internal.consensus.seat.LogLimits;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
 import dev.carabiner.internal.consensus.state.OperationResult;
 import dev.carabiner.internal.consensus.state.Version;
-import dev.carabiner.internal.consensus.voters.VoterPlan;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +30,9 @@ class RivalGroupTest {
     private final RivalCheck check = new RivalCheck((to, packet) -> asked.add((Packet.Call) packet));
 
     private static ConsensusTestCluster pair() {
-        return new ConsensusTestCluster(new VoterPlan(1), LogLimits.DEFAULT, "a", "b");
+        ConsensusTestCluster cluster = new ConsensusTestCluster();
+        cluster.startPair("a", "b");
+        return cluster;
     }
 
     private static void hear(Consensus member, String from, Generation generation, String leader) {
@@ -47,11 +47,13 @@ class RivalGroupTest {
         String sleeper = cluster.leaderId();
         String other = sleeper.equals("a") ? "b" : "a";
         Generation old = cluster.leader().generation().orElseThrow();
-        cluster.kill(sleeper);
+        cluster.end(sleeper);
+        cluster.pass(LONG);
+        cluster.start("c");
         cluster.pass(LONG);
         cluster.write(other, number(7));
 
-        hear(cluster.member(other), sleeper, old, sleeper);
+        hear(cluster.leader(), sleeper, old, sleeper);
         cluster.pass(LONG);
 
         assertThat(cluster.read(other)).contains(number(7));
@@ -76,19 +78,26 @@ class RivalGroupTest {
     /** It is alone in its group, so only the rival gives it a reason to wait. */
     @Test
     void member_thatLeavesItsGroupBesideARival_formsNoneDuringAShortCut() {
-        ConsensusTestCluster cluster = new ConsensusTestCluster(new VoterPlan(1), LogLimits.DEFAULT, "a");
+        ConsensusTestCluster cluster = pair();
         cluster.write("a", number(0));
+        var unused = cluster.member("b").leave();
+        cluster.pass(LONG);
+        cluster.vanish("b");
         hear(cluster.member("a"), "y", RIVAL, "x");
 
         cluster.failApply("a");
-        cluster.pass(Duration.ofSeconds(1));
+        cluster.member("a").formAlone();
 
+        cluster.pass(Duration.ofSeconds(1));
         assertThat(cluster.group("a")).isEmpty();
+
+        cluster.pass(LONG);
+        assertThat(cluster.group("a")).isPresent();
     }
 
     @Test
     void members_ofADissolvedGroup_waitForTheRival_butNotForEver() {
-        ConsensusTestCluster cluster = pair();
+        ConsensusTestCluster cluster = new ConsensusTestCluster("a", "b", "c");
         var unused = cluster.leader().seal(List.of(), "");
 
         cluster.pass(Duration.ofMillis(1_500));

@@ -38,7 +38,7 @@ final class SeedsTest {
     }
 
     /**
-     * A member that went on alone here would keep registers of its own beside those of the other.
+     * A member that formed a group here would keep registers of its own beside those of the other.
      */
     @Test
     void areDialled_aMemberAnsweredButIsNotConnected_isFalseForSomeSeconds() {
@@ -50,6 +50,16 @@ final class SeedsTest {
         assertThat(seeds.areOverdue(Duration.ofMillis(3_100).toNanos())).isTrue();
         connected.add("b");
         assertThat(seeds.areDialled()).isTrue();
+    }
+
+    @Test
+    void hasSearched_duringAHandshake_isFalse() {
+        connected.add("b");
+        Seeds seeds = seeds(Future.succeededFuture("b"));
+        seeds.tick(0);
+
+        assertThat(seeds.hasSearched(1, 0)).isFalse();
+        assertThat(seeds.hasSearched(0, 0)).isTrue();
     }
 
     @Test

@@ -98,10 +98,6 @@ public final class SimMeshAccess implements MeshAccess {
         tap = reader;
     }
 
-    public boolean hasHandshake() {
-        return !handshakes.isEmpty();
-    }
-
     /** See {@link Mesh#timeout}. */
     public Duration timeout() {
         return timeout;

@@ -66,7 +66,7 @@ final class FormingHosts implements ConsensusListener {
         return ids.get(host);
     }
 
-    SimContext context(int host) {
+    private SimContext context(int host) {
         return Objects.requireNonNull(contexts.get(host));
     }
 
@@ -78,11 +78,6 @@ final class FormingHosts implements ConsensusListener {
     /** Returns the groups that have come far enough to serve. */
     Set<String> groups() {
         return groups;
-    }
-
-    /** Allows one new group, because the present one has lost its quorum for good. */
-    void endGroup() {
-        groups.clear();
     }
 
     /** Starts a member, with a disk if its settings name a directory. */

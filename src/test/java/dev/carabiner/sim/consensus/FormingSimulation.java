@@ -20,21 +20,23 @@ import java.util.stream.Stream;
  * {@link GroupSimulation}:
  *
  * <ul>
- *   <li><b>SecondGroup</b>: only one group ever comes to serve, and one more after its voters have died.
+ *   <li><b>SecondGroup</b>: only one group ever comes to serve.
  *   <li><b>FalseProof</b>: no member advises {@code --begin-anew} while all voters run.
  *   <li><b>StoredGroup</b>: a member whose start is refused leaves no group in its directory.
- *   <li><b>WrongGroup</b>: of two groups, one that serves stays, or else one keeps its registers.
  *   <li><b>Stuck</b>: without a cut, the group serves all members, or they name its last voter.
  * </ul>
  */
 final class FormingSimulation {
-    private static final VoterPlan AUTO = new VoterPlan(1);
+    private static final VoterPlan ONE = new VoterPlan(1);
     private static final VoterPlan THREE = new VoterPlan(3);
     private static final Duration LONGEST_DELAY = Duration.ofMillis(120);
     private static final Duration SERVICE_TIMEOUT = Duration.ofSeconds(20);
 
-    /** Longer than the search, and shorter than the silence after which a member may continue alone. */
+    /** Longer than the search. */
     private static final Duration CUT = Duration.ofSeconds(5);
+
+    /** Longer than any time-out after which a member gives up its group. */
+    private static final Duration LONG_CUT = Duration.ofSeconds(15);
 
     /** How long Hazelcast may take to refuse a member. */
     private static final Duration REFUSED_START = Duration.ofSeconds(15);
@@ -44,8 +46,8 @@ final class FormingSimulation {
             FormingSimulation::joinARunningMember,
             FormingSimulation::joinThroughANonVoter,
             FormingSimulation::loseTheFirstConnection,
-            FormingSimulation::startANonVoterBehindACut,
-            FormingSimulation::cutTwoMembersApart,
+            FormingSimulation::startNonVotersBehindACut,
+            FormingSimulation::cutTheOnlyVoterOff,
             FormingSimulation::startWithAShortList,
             FormingSimulation::startWithAllListed,
             FormingSimulation::startWithHalfListed,
@@ -99,28 +101,26 @@ final class FormingSimulation {
 
     /** In the variant, both dial each other. */
     private void joinARunningMember() {
-        Settings settings = variant ? listing(AUTO, 0, 1) : listing(AUTO, 0);
-        serveAlone(settings);
+        Settings settings = variant ? forming(0, 1) : forming(0);
+        formAlone(settings);
         hosts.startTogether(settings, 1, 2);
         awaitService();
     }
 
     private void joinThroughANonVoter() {
-        VoterPlan plan = variant ? THREE : AUTO;
-        hosts.start(0, listing(plan, 0).with("cluster.form", true));
-        scheduler.runFor(Duration.ofSeconds(1));
-        hosts.start(1, listing(plan, 0));
+        formAlone(forming(0));
+        hosts.start(1, listing(THREE, 0));
         awaitService();
-        hosts.start(2, Settings.of(1, plan).with("cluster.vote", false));
+        hosts.start(2, nonVoter(THREE, 0));
         awaitService();
-        hosts.startTogether(listing(plan, 2), 3, 4, 5);
+        hosts.startTogether(variant ? listing(THREE, 2) : forming(2), 3, 4, 5);
         awaitService();
     }
 
     private void loseTheFirstConnection() {
         useASlowNetwork();
-        serveAlone(listing(AUTO, 0));
-        SimHost second = hosts.start(1, listing(AUTO, 0));
+        formAlone(forming(0));
+        SimHost second = hosts.start(1, forming(0));
         scheduler.runUntil("a connection", SERVICE_TIMEOUT, () -> second.mesh().isConnected(hosts.id(0)));
         hosts.network.mesh().reset(hosts.id(1), hosts.id(0));
         awaitService();
@@ -129,33 +129,39 @@ final class FormingSimulation {
     /** The running member misses the first handshake, but responds before the search is over. */
     private void guessABusyMember() {
         useASlowNetwork();
-        serveAlone(listing(AUTO).onLoopback());
+        formAlone(forming().onLoopback());
         hosts.stall(0, Duration.ofMillis(2_500));
-        hosts.start(1, listing(AUTO).onLoopback());
+        hosts.start(1, forming().onLoopback());
         awaitService();
     }
 
-    private void startANonVoterBehindACut() {
-        serveAlone(listing(AUTO, 0));
-        hosts.cutOff(1);
-        hosts.start(1, Settings.of(1, AUTO).with("cluster.vote", false));
+    /** In the variant, the only voter starts last, and the others have {@code --form}. */
+    private void startNonVotersBehindACut() {
+        hosts.cutOff(1, 2);
+        if (variant) {
+            hosts.startTogether(nonVoter(ONE, 0).with("cluster.form", true), 1, 2, 3);
+            scheduler.runFor(CUT);
+            hosts.start(0, onlyVoter());
+        } else {
+            formAlone(onlyVoter());
+            hosts.startTogether(nonVoter(ONE, 0), 1, 2, 3);
+        }
         healLater();
     }
 
-    private void cutTwoMembersApart() {
-        // Outside strict mode, a refusal counts as the end of a member without a directory.
-        Settings settings = variant ? withDirectory(Settings.of(1, AUTO)) : Settings.of(1, AUTO);
+    private void cutTheOnlyVoterOff() {
         hosts.addresses.cutsReject(variant);
-        serveAlone(settings);
-        hosts.start(1, settings);
-        scheduler.runFor(CUT); // Until the second member votes.
-        hosts.cutOff(1);
+        formAlone(onlyVoter());
+        hosts.startTogether(nonVoter(ONE, 0), 1, 2);
+        awaitService();
+        hosts.cutOff(0);
+        scheduler.runFor(LONG_CUT);
         healLater();
     }
 
     private void startWithAShortList() {
         hosts.cutOff(3, 4, 5);
-        hosts.start(0, listing(THREE, 0, 3).with("cluster.form", true));
+        hosts.start(0, forming(0, 3));
         hosts.startTogether(listing(THREE, 0, 3), 1, 2, 3, 4, 5);
         healLater();
     }
@@ -206,15 +212,15 @@ final class FormingSimulation {
     }
 
     private void startWithOtherSettings() {
-        Settings settings = listing(AUTO, 0);
-        serveAlone(settings);
+        Settings settings = forming(0);
+        formAlone(settings);
         startRefused(variant ? settings.with("cluster.name", "other") : settings.with("locks.shards", 16));
     }
 
     private void startBesideAnOldRelease() {
-        hosts.startOutdated(0, listing(AUTO, 0));
-        hosts.start(1, Settings.of(2, AUTO).with("cluster.vote", false));
-        startRefused(listing(AUTO, 0, 1));
+        hosts.startOutdated(0, listing(THREE, 0));
+        hosts.start(1, nonVoter(THREE, 0, 1));
+        startRefused(forming(0, 1));
     }
 
     private void restartBesideTheLastVoter() {
@@ -288,13 +294,26 @@ final class FormingSimulation {
         return durable ? withDirectory(settings) : settings;
     }
 
+    /** Returns the settings of {@code --form}. Such a member needs no other one for a second group. */
+    private Settings forming(int... listed) {
+        return listing(THREE, listed).with("cluster.form", true);
+    }
+
+    private Settings onlyVoter() {
+        return withDirectory(listing(ONE, 0));
+    }
+
+    private Settings nonVoter(VoterPlan plan, int... listed) {
+        return listing(plan, listed).with("cluster.vote", false);
+    }
+
     private static Settings withDirectory(Settings settings) {
         return settings.with("data.dir", "simulated");
     }
 
-    private void serveAlone(Settings settings) {
+    private void formAlone(Settings settings) {
         hosts.start(0, settings);
-        awaitService();
+        scheduler.runUntil("a group", SERVICE_TIMEOUT, () -> !hosts.groups().isEmpty());
         scheduler.runFor(scheduler.between(Duration.ZERO, Duration.ofSeconds(1)));
     }
 

@@ -26,9 +26,11 @@ import java.util.TreeMap;
  * <ul>
  *   <li><b>Dissolved</b>: a group dissolves, and a voter gives up its registers, only for a group that
  *       has committed after the two met.
- *   <li><b>LostWrite</b>: a member that goes on alone keeps all that it has applied. In a strict
- *       cluster, and without an operator, it keeps all that its group has committed, and ever will.
- *   <li><b>EmptyGroup</b>: in a strict cluster, no member begins an empty group while it hears a voter.
+ *   <li><b>LostWrite</b>: a member that goes on alone keeps all that it has applied. Without an
+ *       operator, it keeps all that its group has committed, and ever will. The only voter keeps all
+ *       that it has confirmed.
+ *   <li><b>EmptyGroup</b>: no member begins an empty group while it hears a voter.
+ *   <li><b>SecondGroup</b>: once the only voter has confirmed a write, no other group begins.
  *   <li><b>SecondQuorum</b>: no group begins to serve while another one can, where that is promised.
  * </ul>
  */
@@ -43,6 +45,7 @@ final class GroupHistory implements ConsensusListener {
     private final Set<Generation> served = new HashSet<>();
     private final List<String> violations = new ArrayList<>();
     private final Map<String, Integer> reached = new TreeMap<>();
+    private long confirmed;
 
     private static final class Group {
         /** When a member of this group first heard one of each other group. */
@@ -106,6 +109,22 @@ final class GroupHistory implements ConsensusListener {
         violations.add(check + ": " + what);
     }
 
+    /** Returns the highest count whose write was answered. */
+    long confirmed() {
+        return confirmed;
+    }
+
+    void confirms(long count) {
+        confirmed = Math.max(confirmed, count);
+    }
+
+    /** @param least what was {@linkplain #confirmed confirmed} when the read began */
+    void reads(String member, long count, long least) {
+        if (setup.hasOneVoter() && count < least) {
+            violate("LostWrite", member + " reads " + count + " after " + least + " was confirmed");
+        }
+    }
+
     /** An operator asks a voter to begin anew from its present group. */
     void operatorChooses(String voter) {
         part(voter).chosenIn = hosts.life(voter).group();
@@ -149,11 +168,11 @@ final class GroupHistory implements ConsensusListener {
                 (OperationResult.Applied) ((Registers) registers).apply(Version.NONE, new Operation.Read(REGISTER)));
         Group group = group(generation.group());
         Part part = part(member);
-        if (group.lastGeneration == 0 && part.leftNanos == scheduler.nowNanos()) {
+        if (group.lastGeneration == 0 && setup.hasOneVoter() && confirmed > 0) {
+            violate("SecondGroup", member + " begins " + generation);
+        } else if (group.lastGeneration == 0 && part.leftNanos == scheduler.nowNanos()) {
             goesOnAlone(member, part, count);
-        } else if (group.lastGeneration == 0
-                && setup.plan().seats() > 1
-                && scheduler.nowNanos() < part.hearsVoterUntilNanos) {
+        } else if (group.lastGeneration == 0 && scheduler.nowNanos() < part.hearsVoterUntilNanos) {
             violate("EmptyGroup", member + " begins " + generation + " beside a voter");
         }
 
@@ -167,7 +186,7 @@ final class GroupHistory implements ConsensusListener {
         boolean told = part.chosenIn.equals(part.leftGroup);
         reach(told ? "begun anew" : "gone on alone");
         Group before = group(part.leftGroup);
-        if (setup.plan().seats() > 1 && !told) {
+        if (!told) {
             before.finalCount = count;
         }
         if (count < part.count || before.finalCount < before.count) {
@@ -245,10 +264,8 @@ final class GroupHistory implements ConsensusListener {
     }
 
     private void commits(Generation generation, Version at) {
-        boolean parked = setup.plan().seats() > 1
-                && generation.voters().size() < setup.plan().seats();
         boolean open = !generation.isFirst() || at.index() >= Generation.OPENING_INDEX;
-        if (!open || parked || !served.add(generation)) {
+        if (!open || setup.plan().parks(generation) || !served.add(generation)) {
             return;
         }
         scheduler.note(generation + " serves with " + generation.voters());

@@ -2,7 +2,9 @@ package dev.carabiner.sim.consensus;
 
 import dev.carabiner.internal.consensus.Consensus;
 import dev.carabiner.internal.consensus.ConsensusTestCluster;
+import dev.carabiner.internal.consensus.host.SimDataDirectory;
 import dev.carabiner.internal.consensus.host.SimHost;
+import dev.carabiner.internal.consensus.journal.JournalListener;
 import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.packets.PacketCodec;
 import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
@@ -14,10 +16,12 @@ import dev.carabiner.internal.consensus.state.OperationResult;
 import dev.carabiner.internal.consensus.state.Tokens;
 import dev.carabiner.internal.mesh.SimAddresses;
 import dev.carabiner.sim.SimContext;
+import dev.carabiner.sim.SimDisk;
 import dev.carabiner.sim.SimEngine;
 import dev.carabiner.sim.SimNetwork;
 import dev.carabiner.sim.SimScheduler;
 import dev.carabiner.sim.consensus.GroupSimulation.Setup;
+import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -58,8 +62,13 @@ final class GroupHosts {
     /** How many of the hosts may vote. */
     private final int voting;
 
+    /** The disk of the first host, if that has the only voter. */
+    private final SimDisk disk;
+
     private final GroupHistory history;
+    /** The last life of each id of the consensus. */
     private final Map<String, Member> lives = new HashMap<>();
+
     private final Map<String, Member> byProcess = new HashMap<>();
     private final List<Member> living = new ArrayList<>();
     private final Set<Integer> cutOff = new HashSet<>();
@@ -71,8 +80,8 @@ final class GroupHosts {
         this.engine = new SimEngine(scheduler, network);
         this.addresses = new SimAddresses(scheduler, network);
         this.logLimits = logLimits;
-        boolean enoughListed = setup.founders() > 0 || setup.plan().seats() == 1;
-        this.voting = enoughListed && scheduler.chance(0.25) ? setup.listed() : setup.hosts();
+        this.voting = setup.founders() > 0 && scheduler.chance(0.25) ? setup.listed() : setup.voting();
+        this.disk = new SimDisk(scheduler);
         this.history = new GroupHistory(setup, scheduler, this);
         addresses.cutsReject(scheduler.chance(0.25));
         network.mesh().lateHellos(0.2);
@@ -92,11 +101,10 @@ final class GroupHosts {
 
     void start(int host) {
         // Which member has the lowest id changes with each life.
-        Member member = new Member((char) ('a' + scheduler.random().nextInt(26)) + "" + lives.size(), host);
+        Member member = new Member((char) ('a' + scheduler.random().nextInt(26)) + "" + byProcess.size(), host);
         scheduler.note("start " + member.id + " on " + SimHost.name(host));
         lives.put(member.id, member);
         byProcess.put(member.process(), member);
-        living.add(member);
         cutLinks();
         member.context.enter(member::start);
     }
@@ -137,7 +145,7 @@ final class GroupHosts {
     }
 
     private void cutLinks() {
-        network.cutOff(lives.values().stream()
+        network.cutOff(byProcess.values().stream()
                 .filter(Member::isCutOff)
                 .map(Member::process)
                 .collect(Collectors.toSet()));
@@ -165,16 +173,22 @@ final class GroupHosts {
             this.context = scheduler.context(process);
             var unused = engine.join(process, context);
             SimHost.Settings settings = setup.settings().with("cluster.vote", host < voting);
-            this.node = new SimHost(addresses, context, SimHost.name(host), settings, Optional.empty());
+            Optional<SimDataDirectory> directory = setup.hasOneVoter() && host == 0
+                    ? Optional.of(new SimDataDirectory(disk, context, scheduler.random(), new JournalListener() {}))
+                    : Optional.empty();
+            this.node = new SimHost(addresses, context, SimHost.name(host), settings, directory);
             this.id = node.voter();
         }
 
         private void start() {
             Random random = new Random(scheduler.random().nextLong());
-            var unused = node.start(new ConsensusEnvironment(
+            Future<Void> started = node.start(new ConsensusEnvironment(
                     context, context, random, logLimits, history, CLOCK_FLOORS, () -> timeout));
             node.mesh().tap((from, to, message) -> onSent(Objects.requireNonNull(byProcess.get(to)), message));
-            work();
+            started.onSuccess(opened -> {
+                living.add(this);
+                work();
+            });
         }
 
         String process() {
@@ -187,13 +201,20 @@ final class GroupHosts {
 
         private void work() {
             long beganNanos = scheduler.nowNanos();
+            long confirmed = history.confirmed();
             consensus().call(new Operation.Read(GroupHistory.REGISTER)).onSuccess(answer -> {
                 if (answer instanceof OperationResult.Applied read) {
-                    Buffer next = ConsensusTestCluster.number(GroupHistory.count(read) + 1);
+                    long count = GroupHistory.count(read);
+                    history.reads(id, count, confirmed);
+                    Buffer next = ConsensusTestCluster.number(count + 1);
                     consensus()
                             .call(new Operation.Write(GroupHistory.REGISTER, read.version(), next))
-                            .onSuccess(done ->
-                                    wroteNanos = done instanceof OperationResult.Applied ? beganNanos : wroteNanos);
+                            .onSuccess(done -> {
+                                if (done instanceof OperationResult.Applied) {
+                                    wroteNanos = beganNanos;
+                                    history.confirms(count + 1);
+                                }
+                            });
                 }
                 context.after(scheduler.between(Duration.ofMillis(50), Duration.ofSeconds(1)), this::work);
             });

@@ -22,21 +22,21 @@ import java.util.stream.IntStream;
 /**
  * Groups form, replace voters, meet and end, while any members stand still, are cut off, fail to
  * apply an entry, leave, and start anew. Unlike {@link ConsensusSimulation}, this one spares no
- * majority.
+ * majority. Only the voter of a cluster with one seat has a data directory.
  *
  * <p>{@link GroupHistory} checks what must never happen. This class checks <b>Stuck</b>: once the
  * faults have stopped, the cluster serves, or all members name the same voter for
  * {@code --begin-anew}. That command then works through any member, and the cluster serves.
  */
 final class GroupSimulation {
-    private static final VoterPlan AUTO = new VoterPlan(1);
+    private static final VoterPlan ONE = new VoterPlan(1);
     private static final VoterPlan THREE = new VoterPlan(3);
     private static final VoterPlan FIVE = new VoterPlan(5);
 
     /** The seeds take these in turns. */
     static final List<Setup> SETUPS = List.of(
-            new Setup(2, 2, AUTO),
-            new Setup(3, 1, AUTO),
+            new Setup(2, 1, ONE),
+            new Setup(3, 1, ONE),
             new Setup(3, 2, THREE),
             new Setup(3, 3, THREE),
             new Setup(4, 4, THREE),
@@ -81,15 +81,24 @@ final class GroupSimulation {
             return listed >= plan.seats() ? listed : 0;
         }
 
+        /** Returns how many of the first hosts may vote. A second one beside the only voter would not start. */
+        int voting() {
+            return hasOneVoter() ? 1 : hosts;
+        }
+
+        boolean hasOneVoter() {
+            return plan.seats() == 1;
+        }
+
         /** A list that is too short lets members form a group only on loopback. */
         SimHost.Settings settings() {
             SimHost.Settings settings = SimHost.Settings.of(listed, plan);
-            return plan.seats() > 1 && founders() == 0 ? settings.onLoopback() : settings;
+            return founders() == 0 ? settings.onLoopback() : settings;
         }
 
         /** Whether two groups must never be able to serve at the same time. */
         boolean promisesOneQuorum() {
-            return plan.seats() > 1 && (hosts == founders() || hosts == plan.seats());
+            return voting() == founders() || voting() == plan.seats();
         }
     }
 
@@ -227,11 +236,9 @@ final class GroupSimulation {
     /** Lets a leader sleep while its followers restart, so that another group may begin. */
     private void replaceTheGroupOf(Member leader) {
         pause(leader, longPause);
-        if (setup.plan().seats() > 1) {
-            followersOf(leader).stream().limit(setup.plan().majority()).forEach(this::restart);
-            scheduler.runFor(Duration.ofSeconds(5));
-            any(hosts.living()).ifPresent(this::beginAnewIfSound);
-        }
+        followersOf(leader).stream().limit(setup.plan().majority()).forEach(this::restart);
+        scheduler.runFor(Duration.ofSeconds(5));
+        any(hosts.living()).ifPresent(this::beginAnewIfSound);
     }
 
     /** One follower misses some writes. Another one has them and fails, and the leader dies. */

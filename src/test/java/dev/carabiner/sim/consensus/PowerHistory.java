@@ -11,6 +11,7 @@ import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.consensus.storage.JournalContent;
 import dev.carabiner.sim.SimScheduler;
 import dev.carabiner.sim.consensus.PowerHosts.Incarnation;
+import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -38,6 +39,7 @@ import java.util.TreeMap;
  *   <li><b>EmptyGroup</b>: no group is formed from nothing once the state {@linkplain #keepTheState must last}.
  *   <li><b>SeatVacant</b>, on demand: see {@link VacancyCheck}.
  *   <li><b>FalseFork</b>: no member reports a fork unless a majority was restored.
+ *   <li><b>SlowStop</b>: the only voter waits for no other member when it stops.
  * </ul>
  *
  * <p>A restore breaks the first three by its nature, so they rest from {@link #forks} to {@link #converges}.
@@ -237,6 +239,12 @@ final class PowerHistory implements ConsensusListener {
         }
         counter.highest = Math.max(counter.highest, value);
         counter.open = 0;
+    }
+
+    void checkReleased(Incarnation onlyVoter, Future<Void> released) {
+        if (!released.isComplete()) {
+            violate("SlowStop", onlyVoter.voter + " waits, though no member can take its seat");
+        }
     }
 
     void sends(Incarnation process, String to, Buffer message) {

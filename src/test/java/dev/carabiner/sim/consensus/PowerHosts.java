@@ -15,6 +15,7 @@ import dev.carabiner.sim.SimEngine;
 import dev.carabiner.sim.SimNetwork;
 import dev.carabiner.sim.SimScheduler;
 import dev.carabiner.sim.consensus.GroupSimulation.Setup;
+import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,6 +31,9 @@ import java.util.stream.IntStream;
 /** Hosts with disks, on each of which one process at a time runs the consensus and counts. */
 final class PowerHosts {
     private static final Duration RESTART_DELAY = Duration.ofMillis(500);
+
+    /** A little longer than one tick of the consensus. */
+    private static final Duration RELEASE_TIMEOUT = Duration.ofMillis(250);
 
     private final SimScheduler scheduler;
     private final SimNetwork network;
@@ -208,7 +212,8 @@ final class PowerHosts {
             SimDataDirectory own = new SimDataDirectory(host.disk, context, random, this);
             this.host = host;
             this.directory = host.durable ? Optional.of(own) : Optional.empty();
-            this.node = new SimHost(addresses, context, SimHost.name(host.number), setup.settings(), directory);
+            SimHost.Settings settings = setup.settings().with("cluster.vote", host.number < setup.voting());
+            this.node = new SimHost(addresses, context, SimHost.name(host.number), settings, directory);
             this.voter = node.voter();
             scheduler.note("start " + id + " as " + voter
                     + own.found().generation().map(at -> " in " + at).orElse(""));
@@ -247,7 +252,10 @@ final class PowerHosts {
             leaving = true;
             context.run(consensus()::prepareToLeave);
             context.after(scheduler.between(Duration.ZERO, Duration.ofMillis(random.nextBoolean() ? 5 : 600)), () -> {
-                consensus().leave().onSuccess(left -> context.run(this::close));
+                Future<Void> released = consensus().leave().onSuccess(left -> context.run(this::close));
+                if (setup.hasOneVoter() && host.number == 0) {
+                    context.after(RELEASE_TIMEOUT, () -> history.checkReleased(this, released));
+                }
                 context.after(Duration.ofSeconds(5), this::close);
             });
         }

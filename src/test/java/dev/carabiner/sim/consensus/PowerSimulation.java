@@ -28,18 +28,18 @@ import java.util.function.Consumer;
  * run and the faults have stopped, each counts within 15 s, without an operator.
  */
 final class PowerSimulation {
-    private static final VoterPlan AUTO = new VoterPlan(1);
+    private static final VoterPlan ONE = new VoterPlan(1);
     private static final VoterPlan THREE = new VoterPlan(3);
 
     /** The seeds take these in turns. */
     private static final List<Setup> SETUPS = List.of(
             new Setup(3, 3, THREE),
-            new Setup(1, 1, AUTO),
+            new Setup(1, 1, ONE),
             new Setup(3, 3, THREE),
-            new Setup(2, 2, AUTO),
+            new Setup(2, 1, ONE),
             new Setup(4, 4, THREE),
             new Setup(3, 3, THREE),
-            new Setup(3, 1, AUTO),
+            new Setup(3, 1, ONE),
             new Setup(5, 3, THREE),
             new Setup(3, 3, THREE),
             new Setup(5, 5, new VoterPlan(5)),
@@ -70,6 +70,7 @@ final class PowerSimulation {
         this.history = hosts.history();
         this.mixed = setup.equals(new Setup(3, 3, THREE)) && random.nextInt(5) == 0;
         hosts.all().get(0).durable = !mixed;
+        hosts.all().stream().skip(setup.voting()).forEach(host -> host.durable = random.nextBoolean());
         network.mesh().lateHellos(0.2);
     }
 
@@ -82,16 +83,16 @@ final class PowerSimulation {
         hosts.all().forEach(host -> hosts.startWithin(host, Duration.ofMillis(300)));
         if (begins()) {
             strikeOften();
-            if (calmsDown() && setup.plan().seats() > 1 && !mixed && random.nextInt(3) == 0) {
+            if (calmsDown() && !setup.hasOneVoter() && !mixed && random.nextInt(3) == 0) {
                 harmDirectories();
             }
         }
         return new Outcome(history.violations(), history.reached());
     }
 
-    /** Without a strict plan, or a quorum of durable voters, members may begin several groups, of which only one lasts. */
+    /** Without a quorum of durable voters, members may begin several groups, of which only one lasts. */
     private boolean begins() {
-        if ((setup.plan().seats() > 1 && !mixed) || setup.hosts() == 1) {
+        if (!mixed) {
             history.keepTheFirst();
             scheduler.runFor(scheduler.between(Duration.ZERO, Duration.ofSeconds(2)));
             return true;
@@ -188,9 +189,9 @@ final class PowerSimulation {
         ambush(random.nextBoolean() ? Moment.LEADER : Moment.ANSWER, struck);
     }
 
-    /** Longer than a member without a directory may be silent. */
+    /** Longer than any time-out after which a member gives up its group. */
     private void stayAway(List<Host> away) {
-        if (setup.plan().seats() == 1 || random.nextInt(4) == 0) {
+        if (random.nextInt(4) == 0) {
             away.forEach(hosts::kill);
             scheduler.runFor(Duration.ofSeconds(12));
             away.forEach(hosts::start);
@@ -230,7 +231,7 @@ final class PowerSimulation {
                         && hosts.running().stream().allMatch(process -> process.countedNanos >= sinceNanos));
     }
 
-    /** Whether all members are in one generation, in which each seat is taken that can be. */
+    /** Whether all members are in one generation, in which each seat is taken. */
     private boolean isWhole() {
         return allRun()
                 && hosts.running().stream().allMatch(Incarnation::isSound)
@@ -239,7 +240,7 @@ final class PowerSimulation {
                                 .distinct()
                                 .count()
                         == 1
-                && voters().size() == Math.min(setup.hosts(), setup.plan().seats());
+                && voters().size() == setup.plan().seats();
     }
 
     private List<Incarnation> voters() {

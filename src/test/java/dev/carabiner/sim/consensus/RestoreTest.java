@@ -6,6 +6,7 @@ import dev.carabiner.internal.consensus.journal.JournalFile;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.storage.JournalContent;
 import dev.carabiner.internal.consensus.voters.VoterPlan;
+import dev.carabiner.sim.consensus.GroupSimulation.Setup;
 import dev.carabiner.sim.consensus.PowerHosts.Incarnation;
 import dev.carabiner.sim.service.Hushed;
 import java.time.Duration;
@@ -225,15 +226,23 @@ final class RestoreTest {
     @Test
     void oldCopy_ofASingleVoter_doesNotWinOverTheGroupThatHasGrown() {
         ScriptedHosts cluster = new ScriptedHosts(3, new VoterPlan(1));
-        cluster.stop(2);
-        cluster.stop(1);
+        Setup alone = cluster.hosts.setup;
+        Setup grown = new Setup(3, 3, THREE);
         Backup backup = Backup.of(cluster.hosts);
-        cluster.start(1, 2);
+        cluster.kill(0, 1, 2);
+        cluster.hosts.setup = grown;
+        cluster.start(0, 1, 2);
         cluster.runFor(5);
+        cluster.serve();
+
         cluster.hosts.partition(cluster.at(0));
         backup.restore(cluster.at(0));
+        cluster.hosts.setup = alone;
         cluster.start(0);
         cluster.serve();
+        cluster.kill(0);
+        cluster.hosts.setup = grown;
+        cluster.start(0);
         cluster.hosts.partition(List.of());
         cluster.serve();
 

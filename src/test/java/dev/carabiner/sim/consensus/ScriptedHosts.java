@@ -23,7 +23,7 @@ final class ScriptedHosts {
     /** Starts all hosts, and waits until they have taken the seats. */
     ScriptedHosts(int members, VoterPlan plan) {
         hosts = new PowerHosts(
-                new Setup(members, plan.seats() > 1 ? members : 2, plan),
+                new Setup(members, plan.seats() == 1 ? 1 : members, plan),
                 scheduler,
                 new SimNetwork(scheduler),
                 LogLimits.DEFAULT);

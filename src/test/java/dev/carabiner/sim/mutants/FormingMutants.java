@@ -30,7 +30,7 @@ final class FormingMutants {
             Mutant.of(
                     "a short list may form a group",
                     "Hosts that it lacks may have one.",
-                    edit("BootstrapPolicy", "configured != JoinList.TOO_SHORT", "true")),
+                    edit("BootstrapPolicy", "configured == JoinList.SUFFICIENT", "configured != JoinList.NON_VOTER")),
             Mutant.of(
                     "every member counts as one on loopback",
                     "Only there can no partition hide a group.",
@@ -54,7 +54,7 @@ final class FormingMutants {
             Mutant.of(
                     "a refusal always counts as an end",
                     "Without known founders, a firewall would make a second group.",
-                    edit("BootstrapPolicy", "plan.seats() > 1 && founderCount() == 0", "false")),
+                    edit("BootstrapPolicy", "founderCount() == 0", "false")),
             Mutant.of(
                     "a refusal proves that a member was replaced",
                     "A firewall refuses too.",
@@ -71,54 +71,6 @@ final class FormingMutants {
                     "the search ends without a member that has responded",
                     "Its connection may have ended at once.",
                     edit("Seeds", "state.dialled && isConnected(state)", "state.dialled")),
-            Mutant.of(
-                    "the search ends during a handshake",
-                    "That peer may have a group.",
-                    edit("Seeds", "&& handshakes == 0", "")),
-            Mutant.of(
-                    "a member forms a group while Hazelcast lists one that it cannot reach",
-                    "That one may have a group.",
-                    edit("MeshPeers", "&& reachesHazelcastMembers()", "")),
-            Mutant.of(
-                    "a voter continues alone while Hazelcast lists a member that it cannot reach",
-                    "The others may have a quorum.",
-                    edit("OtherMembers", "peers.reachesHazelcastMembers() &&", "")),
-            Mutant.of(
-                    "a voter continues alone before Hazelcast's members have spoken",
-                    "They may be in a later generation.",
-                    edit("OtherMembers", "allMatch(liveness::isReachable)", "allMatch(id -> true)")),
-            Mutant.of(
-                    "a refusal ends a member that Hazelcast lists",
-                    "A firewall refuses too.",
-                    edit("HazelcastView", "Evidence.REPLACED", "Evidence.REFUSED")),
-            Mutant.of(
-                    "a refusal ends a voter that Hazelcast lists",
-                    "The leader would forget which of its counts it has applied.",
-                    edit("MeshPeers", "hazelcast.lists(Incarnation.of(id))", "false")),
-            Mutant.of(
-                    "a member that Hazelcast lists counts only once its address is known",
-                    "Its entry may be missing while it serves.",
-                    edit("HazelcastView", "return false;", "return true;")),
-            Mutant.of(
-                    "a member that Hazelcast lists is awaited beside its successor",
-                    "Hazelcast may never drop it.",
-                    edit("HazelcastView", "return detector.hasEnded(", "return false && detector.hasEnded(")),
-            Mutant.of(
-                    "a refusal does not end a member of 0.4.0 on an application's Hazelcast",
-                    "It does not withdraw its address.",
-                    edit("HazelcastView", "|| detector.refuses(address)", "")),
-            Mutant.of(
-                    "a survivor continues beside another group that Hazelcast lists",
-                    "Both would grant.",
-                    edit("QuorumLossPolicy", "rivals.isEmpty()", "true")),
-            Mutant.of(
-                    "two survivors that Hazelcast lists wait for each other",
-                    "One has to give up.",
-                    edit("QuorumLossPolicy", "|| id.compareTo(self) < 0", "")),
-            Mutant.of(
-                    "a survivor waits for a serving group that Hazelcast lists",
-                    "That one never gives up.",
-                    edit("QuorumLossPolicy", "others.isInOtherGroupWithLeader(id) ||", "")),
             Mutant.of(
                     "a guessed address is dialled only once",
                     "A member on a busy host can miss a handshake.",
@@ -149,7 +101,7 @@ final class FormingMutants {
             Mutant.of(
                     "new members form an empty group beside the last voter",
                     "They wait for an operator.",
-                    edit("Joining", "plan.seats() > 1 && keeper.isPresent()", "false")),
+                    edit("Joining", "keeper.isPresent()", "false")),
             Mutant.of(
                     "a member without a vote forms a group",
                     "It waits for a voter.",

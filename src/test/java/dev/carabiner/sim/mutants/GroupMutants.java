@@ -45,7 +45,7 @@ final class GroupMutants {
                     "the last of three voters goes on alone",
                     "The other two may have committed without it.",
                     failing("GroupChangeTest#lastVoter_thatMayLackCommits_waitsForAnOperator"),
-                    edit("QuorumLossPolicy", "plan.seats() == 1 || hasAllCommits(view)", "true")),
+                    edit("QuorumLossPolicy", "&& hasAllCommits(view)", "")),
             Mutant.of(
                     "an operator begins anew behind a firewall",
                     "A refused connection proves nothing.",
@@ -59,6 +59,11 @@ final class GroupMutants {
                     "A partition may hide the group that runs.",
                     failing("GroupChangeTest#threeNewMembers_behindAPartitionWithoutAJoinList_waitForTheGroup"),
                     edit("Joining", "peers.mayForm()", "true")),
+            Mutant.of(
+                    "the search ends during a handshake",
+                    "That peer may have a group.",
+                    failing("SeedsTest#hasSearched_duringAHandshake_isFalse"),
+                    edit("Seeds", "&& handshakes == 0", "")),
             Mutant.of(
                     "a voter skips an entry that it cannot apply",
                     "Its registers would differ from those of the others.",

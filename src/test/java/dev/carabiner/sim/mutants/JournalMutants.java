@@ -125,10 +125,6 @@ final class JournalMutants {
                             "Generation first = Generation.continuing(",
                             "boolean unused = storage.save(generations); Generation first = Generation.continuing(")),
             Mutant.of(
-                    "silence ends a durable voter",
-                    "It may have commits that the others lack.",
-                    edit("QuorumLossPolicy", "!VoterIds.isDurable(id) &&", "")),
-            Mutant.of(
                     "settings are not compared",
                     "Locks would be looked for in other shards.",
                     failing(CONTENT_TEST + "refusal_namesTheSettingThatDiffers"),

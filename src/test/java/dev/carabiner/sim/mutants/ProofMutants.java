@@ -26,7 +26,7 @@ final class ProofMutants {
             Mutant.of(
                     "a voter that has given up its seat forms a group at once",
                     "It waits for the other voters, which keep the registers.",
-                    failing(LOST + "voterOfAPair_thatGivesUpItsSeatAndBrieflyLosesItsConnection_formsNoEmptyGroup"),
+                    failing(LOST + "voter_thatGivesUpItsSeatBesideNewMembers_formsNoEmptyGroupDuringAShortCut"),
                     edit("Consensus", "generation.members().anyMatch(id -> !id.equals(self))", "false")),
             Mutant.of(
                     "a voter that has given up its seat still counts",

@@ -76,6 +76,11 @@ final class RestartMutants {
                             "voter.votingStatus() == VotingStatus.ELIGIBLE || voter.votingStatus() == VotingStatus.PREPARING_TO_LEAVE",
                             "true")),
             Mutant.of(
+                    "the only voter waits for a successor",
+                    "No member can take its seat, so it stops at once.",
+                    failing("OnlyVoterTest#voter_thatStops_waitsForNoOtherMember"),
+                    edit("Departure", "|| (plan.seats() == 1 && generations.isVoter())", "")),
+            Mutant.of(
                     "a journal gives way without a trace",
                     "The state that gives way is kept.",
                     failing("OrderlyRestartTest#journal_thatGivesWayToMembersWhoRememberNothing_isKept"),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.Member;
 import dev.carabiner.internal.consensus.seat.LogLimits;
+import dev.carabiner.internal.consensus.voters.VoterPlan;
 import dev.carabiner.sim.SimMembers;
 import dev.carabiner.sim.SimMembers.SimMember;
 import dev.carabiner.sim.SimScheduler;
@@ -22,10 +23,11 @@ final class OutdatedLeaderTest {
 
     @Test
     void newMember_takesADeadOneOutOfTheRing_whichTheLeaderCannotWrite() {
-        var group = cluster.keepRegisters(2, new LockHistory(scheduler, key -> 0, 0));
+        var group = cluster.keepRegisters(3, new VoterPlan(3), new LockHistory(scheduler, key -> 0, 0));
         group.leaveTheLeadAlone(LogLimits.DEFAULT);
         SimMember outdated = cluster.start("n0");
         scheduler.runFor(Duration.ofSeconds(2));
+        SimMember third = cluster.start("n2");
         SimMember upgraded = cluster.start("n1");
         scheduler.runFor(LONG);
         cluster.pause(outdated);
@@ -33,6 +35,9 @@ final class OutdatedLeaderTest {
         cluster.resume(outdated);
         scheduler.runFor(LONG);
         assertThat(cluster.isLeftBehind(outdated)).isTrue();
+        // Of two voters, the one that is left goes on alone, and so has to lead.
+        cluster.release(third).onSuccess(released -> scheduler.world().run(() -> cluster.kill(third)));
+        scheduler.runFor(LONG);
 
         cluster.kill(upgraded);
         scheduler.runFor(Duration.ofSeconds(1));

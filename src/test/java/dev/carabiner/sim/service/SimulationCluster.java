@@ -78,7 +78,7 @@ final class SimulationCluster {
         }
         if (profile.consensus()) {
             history.reached("registers that members keep");
-            SimGroup group = members.keepRegisters(profile.members(), history);
+            SimGroup group = members.keepRegisters(profile.members(), profile.plan(), history);
             if (profile.has(Fault.FLOOR)) {
                 group.raiseAtFirst(anyFloor());
             }
@@ -185,7 +185,7 @@ final class SimulationCluster {
                 LockObserver.NONE);
         LockSettings settings = new LockSettings(
                 SHARDS,
-                profile.isStrict(),
+                profile.plan().seats() > 1,
                 directories.isPresent(),
                 profile.coldStartGrace(),
                 limits,

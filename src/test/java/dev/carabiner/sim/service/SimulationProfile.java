@@ -1,5 +1,6 @@
 package dev.carabiner.sim.service;
 
+import dev.carabiner.internal.consensus.voters.VoterPlan;
 import dev.carabiner.sim.SimRegister.Fate;
 import dev.carabiner.sim.SimRegister.Faults;
 import dev.carabiner.sim.SimScheduler;
@@ -101,8 +102,8 @@ record SimulationProfile(
         SLEEP,
         /** Members bring the token floors of other groups, the first one before any shard exists. */
         FLOOR,
-        /** The cluster has two members and the defaults: each goes on alone when the other one fails. */
-        PAIR,
+        /** Only the first member votes. It needs a data directory, so this comes with {@link #POWER}. */
+        ONE_VOTER,
         /** All voters but the leader die, and return, also at new addresses. An operator begins anew. */
         LOST_MAJORITY,
         /** The voter that survives a lost majority is a follower that has missed the last commits. */
@@ -143,6 +144,9 @@ record SimulationProfile(
 
     /** Longer than every lease. */
     private static final Duration LONG_GRACE = Duration.ofSeconds(11);
+
+    /** The default of production. */
+    private static final Duration GRACE_OF_ONE_VOTER = Duration.ZERO;
 
     static final Duration ANSWER_LIMIT = Duration.ofSeconds(2);
     private static final Duration PROMPT_ANSWER_LIMIT = Duration.ofMillis(900);
@@ -205,7 +209,7 @@ record SimulationProfile(
     private SimulationProfile withFaultsOfGroups(Random random) {
         Set<Fault> all = EnumSet.copyOf(faults);
         int kind = random.nextInt(8);
-        if (kind < 3) {
+        if (kind == 1 || kind == 2) {
             // With a cut or a second failure, two groups could serve, or an empty one could form.
             all.removeIf(fault -> !CLIENTS_ONLY.contains(fault) && fault != Fault.CRASH && fault != Fault.CLOSING);
         }
@@ -216,7 +220,10 @@ record SimulationProfile(
         }
         Duration grace = coldStartGrace;
         switch (kind) {
-            case 0 -> all.addAll(EnumSet.of(Fault.PAIR, Fault.SLEEP, Fault.PAUSE));
+            case 0 -> {
+                all.addAll(EnumSet.of(Fault.ONE_VOTER, Fault.POWER, Fault.SLEEP, Fault.PAUSE));
+                grace = GRACE_OF_ONE_VOTER;
+            }
             case 1 -> all.addAll(EnumSet.of(Fault.LOST_MAJORITY, Fault.CRASH));
             case 2 -> {
                 all.addAll(EnumSet.of(Fault.LOST_MAJORITY, Fault.LOST_COMMITS, Fault.CRASH));
@@ -227,7 +234,7 @@ record SimulationProfile(
             case 3 -> all.addAll(EnumSet.of(Fault.SLEEP, Fault.PAUSE));
             default -> {}
         }
-        return new SimulationProfile(all, drift, grace, all.contains(Fault.PAIR) ? 2 : members, clients, true, true);
+        return new SimulationProfile(all, drift, grace, members, clients, true, true);
     }
 
     /** Draws a run in which each member has a data directory. These runs have seeds of their own. */
@@ -247,12 +254,16 @@ record SimulationProfile(
                 all.add(fault);
             }
         }
-        for (Fault fault : List.of(Fault.FAILED_APPLY, Fault.FLOOR, Fault.PAIR)) {
+        for (Fault fault : List.of(Fault.FAILED_APPLY, Fault.FLOOR, Fault.ONE_VOTER)) {
             if (random.nextInt(8) == 0) {
                 all.add(fault);
             }
         }
-        int members = all.contains(Fault.PAIR) ? 2 : random.nextBoolean() ? 3 : any.members;
+        if (all.contains(Fault.ONE_VOTER)) {
+            return new SimulationProfile(
+                    all, any.drift, GRACE_OF_ONE_VOTER, 1 + random.nextInt(3), any.clients, true, true);
+        }
+        int members = random.nextBoolean() ? 3 : any.members;
         return new SimulationProfile(all, any.drift, Duration.ofSeconds(2), members, any.clients, true, true);
     }
 
@@ -320,8 +331,8 @@ record SimulationProfile(
         return has(Fault.POWER);
     }
 
-    boolean isStrict() {
-        return !has(Fault.PAIR);
+    VoterPlan plan() {
+        return new VoterPlan(has(Fault.ONE_VOTER) ? 1 : 3);
     }
 
     boolean hasNone(Fault... any) {

@@ -129,7 +129,7 @@ final class SimulationStorm {
                 cluster.anyRunning().ifPresent(node -> node.context()
                         .shiftWallClock(scheduler.between(Duration.ofHours(-1), Duration.ofHours(1))));
             case FICKLE_CLIENTS, SLOW_SOCKETS, IDS_AGAIN, SOCKETS_CHANGE, DEATH_AT_GRANT, CLOCK_BACK -> {}
-            case CROSSED_GRANTS, CROWD, RECONNECTS, SHORT_MEMORY, PAIR, LOST_COMMITS -> {}
+            case CROSSED_GRANTS, CROWD, RECONNECTS, SHORT_MEMORY, ONE_VOTER, LOST_COMMITS -> {}
             case CLIENTS -> {
                 strike(clients.get(random.nextInt(clients.size())));
                 if (random.nextInt(4) == 0) {
@@ -264,7 +264,7 @@ final class SimulationStorm {
     }
 
     private void pause(SimulationNode node) {
-        if (!mayPause(node)) {
+        if (node.context().isPaused()) {
             return;
         }
         cluster.members().pause(node.member());
@@ -276,20 +276,12 @@ final class SimulationStorm {
     }
 
     private void sleep(SimulationNode leader) {
-        if (mayPause(leader)) {
+        if (!leader.context().isPaused()) {
             cluster.history().reached("a leader asleep beyond every time-out");
             cluster.members().pause(leader.member());
             Duration length = scheduler.between(Duration.ofSeconds(11), Duration.ofSeconds(20));
             scheduler.world().runAfter(length, () -> resume(leader));
         }
-    }
-
-    /** Outside strict mode a pause may count as a death, and two of them in a row make two groups. */
-    private boolean mayPause(SimulationNode node) {
-        return !node.context().isPaused()
-                && (profile.isStrict()
-                        || outages.isPresent()
-                        || cluster.members().sparesOne());
     }
 
     private void resume(SimulationNode node) {

@@ -2,6 +2,7 @@ package dev.carabiner.sim.service;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.carabiner.internal.consensus.seat.LogLimits;
+import dev.carabiner.internal.consensus.voters.VoterPlan;
 import dev.carabiner.internal.lock.LockObserver;
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.LockSettings;
@@ -71,7 +72,7 @@ final class TimedCluster {
             scheduler.readAlong(System.out::println);
         }
         LockHistory events = new LockHistory(scheduler, key -> 0, 0.02);
-        this.group = members.keepRegisters(listed, events);
+        this.group = members.keepRegisters(listed, new VoterPlan(3), events);
         this.directories = new SimDirectories(members, events);
         this.registers = IntStream.range(0, shards)
                 .mapToObj(shard -> new SimRegister(scheduler, members.network(), Shards.key(shard)))

@@ -273,10 +273,6 @@ final class ConsensusHost {
         return begun;
     }
 
-    MeshPeers peers() {
-        return peers;
-    }
-
     Register register(String name) {
         return registers.computeIfAbsent(name, consensus()::register);
     }

@@ -44,14 +44,14 @@ class JoiningTest {
     }
 
     @Test
-    void member_besideOneThatSaysNothing_waits() {
+    void onlyVoter_besideAMemberThatSaysNothing_waits() {
         joining(new VoterPlan(1)).tick(VotingStatus.ELIGIBLE, new GenerationTracker("a"));
 
         assertThat(formed).isEmpty();
     }
 
     @Test
-    void member_besideOneThatNeverVotes_beginsAlone() {
+    void onlyVoter_besideAMemberThatNeverVotes_beginsAlone() {
         Joining joining = joining(new VoterPlan(1));
         joining.receive("b", new Packet.Fresh(false, 0, List.of(), "", 0), Optional.empty());
         joining.tick(VotingStatus.ELIGIBLE, new GenerationTracker("a"));

@@ -19,8 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class RaftReportTest {
-    private static final VoterPlan STRICT = new VoterPlan(3);
-    private static final VoterPlan LAX = new VoterPlan(1);
+    private static final VoterPlan THREE = new VoterPlan(3);
+    private static final VoterPlan ONE = new VoterPlan(1);
     private static final String A = "a@10.0.0.1:5901";
     private static final String B = "b@10.0.0.2:5901";
     private static final String C = "c@10.0.0.3:5901";
@@ -57,7 +57,7 @@ class RaftReportTest {
 
     @Test
     void threeVoters_allHere_surviveOneLoss() {
-        RaftStatus status = status(STRICT, List.of(A, B, C), A, A, B, C);
+        RaftStatus status = status(THREE, List.of(A, B, C), A, A, B, C);
 
         assertThat(status.state()).isEqualTo(State.WHOLE);
         assertThat(status.survives()).isEqualTo(1);
@@ -81,7 +81,7 @@ class RaftReportTest {
                         0,
                         Optional.empty(),
                         List.of()),
-                STRICT,
+                THREE,
                 JoinList.SUFFICIENT,
                 RaftReportTest::name);
 
@@ -93,7 +93,7 @@ class RaftReportTest {
 
     @Test
     void oneOfThree_away_isNamed() {
-        RaftStatus status = status(STRICT, List.of(A, B, C), A, A, B);
+        RaftStatus status = status(THREE, List.of(A, B, C), A, A, B);
 
         assertThat(status.state()).isEqualTo(State.DEGRADED);
         assertThat(status.survives()).isZero();
@@ -102,15 +102,15 @@ class RaftReportTest {
 
     @Test
     void twoOfThree_away_isALoss() {
-        assertThat(status(STRICT, List.of(A, B, C), "", A).state()).isEqualTo(State.LOST);
-        assertThat(status(STRICT, List.of(A, B, C), "", A, B).state()).isEqualTo(State.SILENT);
+        assertThat(status(THREE, List.of(A, B, C), "", A).state()).isEqualTo(State.LOST);
+        assertThat(status(THREE, List.of(A, B, C), "", A, B).state()).isEqualTo(State.SILENT);
     }
 
     @Test
     void oneVoterThatIsLeft_isParkedOnlyWhereThreeHaveToBe() {
-        assertThat(status(STRICT, List.of(A), A, A).state()).isEqualTo(State.PARKED);
+        assertThat(status(THREE, List.of(A), A, A).state()).isEqualTo(State.PARKED);
 
-        RaftStatus alone = status(LAX, List.of(A), A, A);
+        RaftStatus alone = status(ONE, List.of(X), X, X);
         assertThat(alone.state()).isEqualTo(State.WHOLE);
         assertThat(alone.required()).isEqualTo(1);
         assertThat(alone.survives()).isZero();
@@ -132,14 +132,24 @@ class RaftReportTest {
                                         0,
                                         Optional.empty(),
                                         List.of()),
-                                STRICT,
+                                THREE,
                                 JoinList.SUFFICIENT,
                                 RaftReportTest::name)
                         .explanation())
                 .isEqualTo("waiting for 3 members, 2 here");
-        assertThat(report(ConsensusStatus.UNKNOWN, STRICT, JoinList.WITHOUT_THIS_MEMBER, RaftReportTest::name)
+        assertThat(report(ConsensusStatus.UNKNOWN, THREE, JoinList.WITHOUT_THIS_MEMBER, RaftReportTest::name)
                         .explanation())
                 .contains("cluster.join");
+    }
+
+    @Test
+    void forming_forAMemberWithoutAVote_saysSo() {
+        CarabinerOptions options = CarabinerOptions.defaults().with("cluster.vote", "false");
+
+        RaftStatus status =
+                report(ConsensusStatus.UNKNOWN, ONE, JoinList.of(options.cluster(), true), RaftReportTest::name);
+
+        assertThat(status.explanation()).startsWith("waiting for the voters; this member does not vote");
     }
 
     @ParameterizedTest
@@ -156,7 +166,7 @@ class RaftReportTest {
                 CarabinerOptions.defaults().with("cluster.raft", raft).with("cluster.join", join);
 
         RaftStatus status =
-                report(ConsensusStatus.UNKNOWN, STRICT, JoinList.of(options.cluster(), loopback), RaftReportTest::name);
+                report(ConsensusStatus.UNKNOWN, THREE, JoinList.of(options.cluster(), loopback), RaftReportTest::name);
 
         assertThat(status.explanation().contains("--form"))
                 .as(status.explanation())
@@ -166,15 +176,15 @@ class RaftReportTest {
     @Test
     void news_ofALoss_isLoggedOnceAndOfAnElectionNever() throws Exception {
         RaftStatusLog statusLog = new RaftStatusLog();
-        RaftStatus whole = status(STRICT, List.of(A, B, C), A, A, B, C);
+        RaftStatus whole = status(THREE, List.of(A, B, C), A, A, B, C);
         try (Warnings warnings = Warnings.open()) {
             statusLog.update(whole);
-            statusLog.update(status(STRICT, List.of(A, B, C), "", A, B));
+            statusLog.update(status(THREE, List.of(A, B, C), "", A, B));
             statusLog.update(whole);
             assertThat(warnings.with("registers: ")).isEmpty();
 
-            statusLog.update(status(STRICT, List.of(A, B, C), "", A));
-            statusLog.update(status(STRICT, List.of(A, B, C), "", A));
+            statusLog.update(status(THREE, List.of(A, B, C), "", A));
+            statusLog.update(status(THREE, List.of(A, B, C), "", A));
             assertThat(warnings.with("registers: no quorum")).hasSize(1);
         }
     }
@@ -195,7 +205,7 @@ class RaftReportTest {
                         0,
                         voters.isEmpty() ? Optional.of(A) : Optional.empty(),
                         survivors),
-                STRICT,
+                THREE,
                 JoinList.SUFFICIENT,
                 RaftReportTest::name);
     }
@@ -231,7 +241,7 @@ class RaftReportTest {
     @Test
     void news_ofTheNextStep_isLoggedOnce_byASurvivorAndByAMemberThatHasJustStarted() throws Exception {
         RaftStatusLog survivor = new RaftStatusLog();
-        survivor.update(status(STRICT, List.of(A, B, C), A, A, B, C));
+        survivor.update(status(THREE, List.of(A, B, C), A, A, B, C));
         survivor.update(lost(List.of(A, B, C), List.of(), List.of()));
         for (RaftStatusLog statusLog : List.of(survivor, new RaftStatusLog())) {
             try (Warnings warnings = Warnings.open()) {
@@ -244,8 +254,8 @@ class RaftReportTest {
 
     @Test
     void directories_ofAQuorum_surviveARestartOfAll() {
-        RaftStatus all = status(STRICT, List.of(X, Y, Z), X, X, Y, Z);
-        RaftStatus two = status(STRICT, List.of(X, Y, A), X, X, Y, A);
+        RaftStatus all = status(THREE, List.of(X, Y, Z), X, X, Y, Z);
+        RaftStatus two = status(THREE, List.of(X, Y, A), X, X, Y, A);
 
         assertThat(all.explanation())
                 .isEqualTo(
@@ -257,14 +267,14 @@ class RaftReportTest {
 
     @Test
     void directories_ofAMinority_areTooFew_andOfNoVoterAreNotMentioned() {
-        assertThat(status(STRICT, List.of(X, A, B), X, X, A, B).explanation())
+        assertThat(status(THREE, List.of(X, A, B), X, X, A, B).explanation())
                 .contains("1 of 3 voters has a data directory, too few");
-        assertThat(status(STRICT, List.of(A, B, C), A, A, B, C).explanation()).isEqualTo("all 3 voters are present");
+        assertThat(status(THREE, List.of(A, B, C), A, A, B, C).explanation()).isEqualTo("all 3 voters are present");
     }
 
     @Test
     void durableVoter_thatIsAway_isMissingByItsName_andStillCounts() {
-        RaftStatus status = status(STRICT, List.of(X, Y, A), X, X, A);
+        RaftStatus status = status(THREE, List.of(X, Y, A), X, X, A);
 
         assertThat(status.state()).isEqualTo(State.DEGRADED);
         assertThat(status.group().orElseThrow().missing()).containsExactly("y");
@@ -272,30 +282,29 @@ class RaftReportTest {
     }
 
     @Test
-    void oneMember_withADirectory_survivesItsRestart() {
-        assertThat(status(LAX, List.of(X), X, X).explanation())
+    void onlyVoter_survivesItsRestart() {
+        assertThat(status(ONE, List.of(X), X, X).explanation())
                 .contains("leases survive its restart, but not the loss of its disk");
     }
 
     @Test
-    void twoMembers_withDirectories_needBoth() {
-        RaftStatus status = status(LAX, List.of(X, Y, "vacant-1"), X, X, Y);
+    void onlyVoter_thatIsAway_isAwaitedWithItsDirectory() {
+        RaftStatus status = status(ONE, List.of(X), "");
 
-        assertThat(status.survives()).isZero();
-        assertThat(status.explanation()).contains("so leases survive", "Nothing is granted while");
-        assertThat(status(LAX, List.of(A, B, "vacant-1"), A, A, B).survives()).isEqualTo(1);
+        assertThat(status.state()).isEqualTo(State.LOST);
+        assertThat(status.explanation()).contains("Start or reconnect x with its data directory");
     }
 
     @Test
     void loss_ofDurableVoters_asksOnlyForTheirStart() {
-        assertThat(status(STRICT, List.of(X, Y, Z), "", X).explanation())
+        assertThat(status(THREE, List.of(X, Y, Z), "", X).explanation())
                 .contains("Start or reconnect y, z with their data directories, and service resumes by itself")
                 .doesNotContain("--begin-anew", "loses all leases");
     }
 
     @Test
     void loss_ofADurableVoterAndAnother_asksForTheDirectoryThatExists() {
-        assertThat(status(STRICT, List.of(X, Y, A), "", X).explanation())
+        assertThat(status(THREE, List.of(X, Y, A), "", X).explanation())
                 .contains("Start or reconnect y with its data directory,");
     }
 
@@ -316,7 +325,7 @@ class RaftReportTest {
 
     @Test
     void parked_withTheLastVoterAway_waitsForItsDirectory() {
-        RaftStatus status = status(STRICT, List.of(X), "");
+        RaftStatus status = status(THREE, List.of(X), "");
 
         assertThat(status.state()).isEqualTo(State.PARKED);
         assertThat(status.explanation()).contains("Start or reconnect x with its data directory");
@@ -331,7 +340,7 @@ class RaftReportTest {
 
     @Test
     void fiveVoters_whereThreeAreAskedFor_areNotWhole() {
-        RaftStatus status = status(STRICT, List.of(A, B, C, X, Y), A, A, B, C);
+        RaftStatus status = status(THREE, List.of(A, B, C, X, Y), A, A, B, C);
 
         assertThat(status.state()).isEqualTo(State.DEGRADED);
         assertThat(status.explanation()).contains("3 of 5", "going down to 3");

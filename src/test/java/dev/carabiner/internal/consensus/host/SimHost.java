@@ -143,10 +143,6 @@ public final class SimHost {
         return host().consensus();
     }
 
-    public boolean takesForEnded(SimHost other) {
-        return host().peers().hasEnded(other.voter());
-    }
-
     /** Whether the registers have served this member. */
     public boolean isReady() {
         return host != null && host.ready().succeeded();

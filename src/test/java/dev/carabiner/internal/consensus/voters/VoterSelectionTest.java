@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class VoterSelectionTest {
     private static final VoterPlan THREE = new VoterPlan(3);
-    private static final VoterPlan FOLLOWS = new VoterPlan(1);
+    private static final VoterPlan ONE = new VoterPlan(1);
 
     private static Candidate here(String id, int seconds) {
         return member(id, true, seconds, VotingStatus.ELIGIBLE);
@@ -112,11 +112,17 @@ class VoterSelectionTest {
     }
 
     @Test
-    void voters_thatFollowTheMembers_areOneOrThree() {
-        assertThat(next(FOLLOWS, List.of("a"), here("a", 9))).isEmpty();
-        assertThat(next(FOLLOWS, List.of("a"), here("a", 9), here("b", 1))).contains(List.of("a", "b", "vacant-1"));
-        assertThat(next(FOLLOWS, List.of("a", "b", "vacant-1"), here("a", 9), goes("b")))
-                .contains(List.of("a"));
+    void onlyVoter_keepsItsSeat_evenAsItLeaves() {
+        Candidate watcher = member("b", true, 99, VotingStatus.NON_VOTING);
+
+        assertThat(next(ONE, List.of("a"), here("a", 9), watcher)).isEmpty();
+        assertThat(next(ONE, List.of("a"), leaves("a"), watcher)).isEmpty();
+        assertThat(next(ONE, List.of("a"), goes("a"), watcher)).isEmpty();
+    }
+
+    @Test
+    void onlyVoter_startedAsOneOfThree_sharesTheSeats() {
+        assertThat(next(THREE, List.of("a"), here("a", 9), here("b", 1))).contains(List.of("a", "b", "vacant-1"));
     }
 
     @Test
