@@ -277,6 +277,11 @@ public final class SimRegister {
         }
 
         @Override
+        public boolean mayBeBegunAnew() {
+            return node.consensus().mayBeBegunAnew();
+        }
+
+        @Override
         public Future<Boolean> compareAndSet(@Nullable Buffer expected, Buffer next) {
             note(expected, next);
             return register.compareAndSet(expected, next);

@@ -6,11 +6,13 @@ import dev.carabiner.internal.cli.terminal.ExitStatus;
 import dev.carabiner.internal.cli.terminal.Terminal;
 import dev.carabiner.internal.cli.terminal.TextTable;
 import dev.carabiner.internal.protocol.ClusterIdentity;
+import dev.carabiner.internal.protocol.LockFailures;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.File;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -84,6 +86,9 @@ final class ClusterCommand implements Callable<Integer> {
         ClusterIdentity.of(cluster).id().ifPresent(id -> terminal.out().println("id: " + TextTable.printable(id)));
         files(cluster).forEach(line -> terminal.out().println(TextTable.printable(line)));
         priorities(raft).ifPresent(line -> terminal.out().println(TextTable.printable(line)));
+        Optional.ofNullable(cluster.getLong(LockFailures.GRACE))
+                .map(millis -> LockFailures.describeGrace(Duration.ofMillis(millis)))
+                .ifPresent(grace -> terminal.out().println("grace: " + grace));
         String state = raft.getString("state", "unknown");
         String voter = raft.getString("survivor");
         if (voter == null) {

@@ -213,6 +213,11 @@ public final class Consensus {
         return generations.present();
     }
 
+    /** See {@link Register#mayBeBegunAnew}. */
+    public boolean mayBeBegunAnew() {
+        return generation().map(Generation::isContinued).orElse(true);
+    }
+
     /** Whether this member leads the registers, as far as it knows. */
     public boolean isLeader() {
         return seat.filter(Seat::isLeader).isPresent();

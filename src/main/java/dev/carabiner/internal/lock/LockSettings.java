@@ -10,6 +10,7 @@ import java.time.Duration;
  * @param replicated whether the cluster has more than one voter
  * @param durable whether the member has a data directory, so that each commit waits for a sync
  * @param coldStartGrace the grace period of a newly created register
+ * @param defaultTtl the time to live of a lease whose caller names none
  * @param waitersPerMember how many waits one member keeps for its callers
  * @param waitBytes how much heap one member spends on waits
  * @param historyBytes how much heap one member spends on past leases
@@ -19,7 +20,13 @@ public record LockSettings(
         boolean replicated,
         boolean durable,
         Duration coldStartGrace,
+        Duration defaultTtl,
         LockLimits limits,
         int waitersPerMember,
         long waitBytes,
-        long historyBytes) {}
+        long historyBytes) {
+    /** Returns the grace period after {@code --begin-anew}. A lost lease of the default length ends in it. */
+    public Duration anewGrace() {
+        return defaultTtl.compareTo(coldStartGrace) > 0 ? defaultTtl : coldStartGrace;
+    }
+}

@@ -45,6 +45,7 @@ record MemberSettings(CarabinerOptions options) {
                 options.cluster().voters() > 1,
                 options.dataDir().isPresent(),
                 options.locks().coldStartGrace(),
+                options.locks().ttlDefault(),
                 LockLimits.DEFAULT
                         .withWaitersPerLock(waiters)
                         .withLeaseBytes(bytesPerShard)

@@ -37,6 +37,7 @@ import dev.carabiner.internal.protocol.LeaseArgs;
 import dev.carabiner.internal.protocol.ListArgs;
 import dev.carabiner.internal.protocol.LockArgs;
 import dev.carabiner.internal.protocol.LockBounds;
+import dev.carabiner.internal.protocol.LockFailures;
 import dev.carabiner.internal.protocol.MemberDocuments;
 import dev.carabiner.internal.protocol.NoArgs;
 import dev.carabiner.internal.protocol.Op;
@@ -63,6 +64,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
@@ -362,7 +364,10 @@ public final class MemberOperations implements Operations {
 
     private Future<JsonObject> clusterGet() {
         boolean saturated = locks.coordinator().capacity().isSaturated();
-        return cluster.get().map(ClusterDocument::toJson).map(json -> json.put("saturated", saturated)
-                .mergeIn(cluster.files()));
+        Optional<Duration> grace = locks.graceLeft();
+        return cluster.get().map(ClusterDocument::toJson).map(json -> {
+            grace.ifPresent(left -> json.put(LockFailures.GRACE, left.toMillis()));
+            return json.put("saturated", saturated).mergeIn(cluster.files());
+        });
     }
 }

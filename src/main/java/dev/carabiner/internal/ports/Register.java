@@ -28,6 +28,14 @@ public interface Register {
     }
 
     /**
+     * Whether an operator has begun this register's group anew, however long ago, so that the register
+     * may have lost commits then. Also true while this member knows no group.
+     */
+    default boolean mayBeBegunAnew() {
+        return false;
+    }
+
+    /**
      * Writes {@code next} if the register still holds {@code expected} (null: it was
      * never written).
      *

@@ -29,6 +29,7 @@ public final class ScriptedRegister implements Register {
     private int readCount;
     private Duration delay = Duration.ofMillis(1);
     private Optional<Buffer> replica = Optional.empty();
+    private boolean begunAnew;
 
     public ScriptedRegister(ManualTime time) {
         this.time = time;
@@ -62,6 +63,16 @@ public final class ScriptedRegister implements Register {
     public ScriptedRegister reading(Mishap... mishaps) {
         reads.addAll(List.of(mishaps));
         return this;
+    }
+
+    /** Makes this a register of a group that an operator has begun anew. Its value stays. */
+    public void beginAnew() {
+        begunAnew = true;
+    }
+
+    @Override
+    public boolean mayBeBegunAnew() {
+        return begunAnew;
     }
 
     /** Sets an action that runs just before the next write is tried. */

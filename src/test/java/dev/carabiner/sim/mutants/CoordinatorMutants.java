@@ -70,8 +70,8 @@ final class CoordinatorMutants {
                     "A coordinator that gave up on an unknown outcome repeats its cancel until an owner has acknowledged it.",
                     edit(
                             COORDINATOR,
-                            "giveUp( entry, LockFailures.unavailable(\"the owner",
-                            "end( entry, LockFailures.unavailable(\"the owner")),
+                            "giveUp(entry, explained(entry, LockFailures.unavailable(",
+                            "end(entry, explained(entry, LockFailures.unavailable(")),
             Mutant.of(
                     "time out without the owner's answer",
                     "Timeout is answered only when the owner has confirmed the cancel.",

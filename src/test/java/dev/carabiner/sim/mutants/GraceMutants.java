@@ -10,7 +10,7 @@ final class GraceMutants {
     private static final String RENEWALS = "Renewals";
     private static final String OWNERSHIP = "Ownership";
     private static final String TEST = "LockRulesGraceTest#";
-    private static final String REFUSAL = "if (soft.isInGrace()) { return Refusals.inGrace(); } ";
+    private static final String REFUSAL = "if (soft.isInGrace()) { return Refusals.inGrace(batch); } ";
 
     static final List<Mutant> ALL = List.of(
             Mutant.of(
@@ -44,6 +44,11 @@ final class GraceMutants {
                     "A holder has a whole time to live in which it can renew.",
                     failing(TEST + "lease_lastsOneTtlBeyondTheGrace"),
                     edit(OWNERSHIP, "graceLeft.toMillis() + lease.termMillis()", "lease.termMillis()")),
+            Mutant.of(
+                    "grace: as short after --begin-anew as in a new cluster",
+                    "A lease that the survivor lacks ends before the new group grants its lock.",
+                    failing("GraceTest#anew_ownerCrashesInTheGrace_startsItAgain"),
+                    edit("ShardClaim", "&& register.mayBeBegunAnew()", "&& false")),
             Mutant.of(
                     "grace: a grant starts it",
                     "A shard that has all its commits refuses no renewal.",

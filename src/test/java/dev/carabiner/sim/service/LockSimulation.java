@@ -368,7 +368,7 @@ final class LockSimulation {
                 (profile.consensus() ? cluster.members().register().leaderWrites() : 0));
         reached.put("a lease not confirmed in the grace", (int) history.said().stream()
                 .filter(said -> said.reply() instanceof LockReply.Refused refused
-                        && refused.message().contains("coldStartGrace"))
+                        && refused.message().contains("grace period"))
                 .count());
         return new Summary(grants, history.calls().size(), claims, Map.copyOf(reached));
     }

@@ -187,6 +187,8 @@ final class SimulationCluster {
                 SHARDS,
                 profile.plan().seats() > 1,
                 directories.isPresent(),
+                // Where only an operator starts a grace, its length must come from the default ttl.
+                profile.has(Fault.LOST_MAJORITY) ? Duration.ofSeconds(2) : profile.coldStartGrace(),
                 profile.coldStartGrace(),
                 limits,
                 limits.waitersPerLock(),

@@ -122,6 +122,11 @@ public final class MemberRegisters implements LiveMembers, CounterTable {
             }
 
             @Override
+            public boolean mayBeBegunAnew() {
+                return host.consensus().mayBeBegunAnew();
+            }
+
+            @Override
             public Future<@Nullable Buffer> read() {
                 // The value shares its memory with later ones, which only the coordination context
                 // may see.

@@ -49,6 +49,11 @@ public final class VertxRegisters {
         }
 
         @Override
+        public boolean mayBeBegunAnew() {
+            return own.mayBeBegunAnew();
+        }
+
+        @Override
         public Future<@Nullable Buffer> read() {
             return map.get(key); // A RegisterMap, not Hazelcast: this is a read through the Raft log.
         }

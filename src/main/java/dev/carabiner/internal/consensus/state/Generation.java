@@ -57,6 +57,11 @@ public record Generation(String group, long number, List<String> voters) {
         return voters.equals(List.of(member)) && group.equals(birth() + CONTINUED + member);
     }
 
+    /** Whether this group began with the registers of one member of an older group. */
+    public boolean isContinued() {
+        return group.startsWith(birth() + CONTINUED);
+    }
+
     /**
      * Whether this group was formed from nothing, later than the other one. Before format 5, an id
      * does not mark a continued group, so a founder that votes in {@code other} counts as that
@@ -64,7 +69,7 @@ public record Generation(String group, long number, List<String> voters) {
      */
     public boolean wasFormedEmptyAfter(Generation other) {
         return birth() > other.birth()
-                && !group.startsWith(birth() + CONTINUED)
+                && !isContinued()
                 && other.members().noneMatch(voter -> group.equals(birth() + "/" + voter));
     }
 

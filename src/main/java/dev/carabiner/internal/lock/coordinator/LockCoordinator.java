@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
 /**
@@ -69,6 +70,7 @@ public final class LockCoordinator {
     private final WaitMemory memory;
     private final LockObserver observer;
     private final WaitReclaimer reclaimer;
+    private final IntFunction<Optional<Duration>> graceLeft;
 
     // Owned by the coordination context.
     private final Map<LeaseKey, PendingAcquire> entries = new LinkedHashMap<>();
@@ -76,8 +78,15 @@ public final class LockCoordinator {
     private long lastInvocation;
     private boolean closed;
 
+    /** @param graceLeft returns the rest of a shard's grace period. Only the text of failures depends on it */
     public LockCoordinator(
-            LockPorts ports, LockRouter router, Shards shards, LockSettings settings, WaitMemory memory) {
+            LockPorts ports,
+            LockRouter router,
+            Shards shards,
+            LockSettings settings,
+            WaitMemory memory,
+            IntFunction<Optional<Duration>> graceLeft) {
+        this.graceLeft = graceLeft;
         this.memory = memory;
         this.router = router;
         this.ticker = ports.ticker();
@@ -319,12 +328,11 @@ public final class LockCoordinator {
      * Fails an acquire that was never sent. The error is not {@code timeout}: the lock may be free.
      */
     private void failUnsent(PendingAcquire entry) {
-        giveUp(
-                entry,
-                router.isSilent(entry.shard, Call.ATTEMPT_TIMEOUT)
-                        ? LockFailures.unavailable("the owner of the lock did not respond to earlier requests")
-                        : capacity.refuse("acquires waiting for their turn at this member: " + backlog.size()
-                                + " (expected: fewer, or a longer wait)"));
+        OperationFailure why = router.isSilent(entry.shard, Call.ATTEMPT_TIMEOUT)
+                ? LockFailures.unavailable("the owner of the lock did not respond to earlier requests")
+                : capacity.refuse("acquires waiting for their turn at this member: " + backlog.size()
+                        + " (expected: fewer, or a longer wait)");
+        giveUp(entry, explained(entry, why));
     }
 
     // ---- Commands and their replies
@@ -419,7 +427,8 @@ public final class LockCoordinator {
             resend(entry);
             return;
         }
-        giveUp(entry, LockFailures.unavailable("the owner of the lock did not respond; the outcome is unknown"));
+        String why = "the owner of the lock did not respond; the outcome is unknown";
+        giveUp(entry, explained(entry, LockFailures.unavailable(why)));
     }
 
     private void deliver(PendingAcquire entry, FencingToken token, long ttlMillis, long sentNanos) {
@@ -569,7 +578,8 @@ public final class LockCoordinator {
                 entry,
                 cancelled.stillExists()
                         ? LockFailures.unavailable("the same leaseId is in use by another caller")
-                        : new OperationFailure(ErrorCode.TIMEOUT, "the lock was not granted in time"));
+                        : explained(
+                                entry, new OperationFailure(ErrorCode.TIMEOUT, "the lock was not granted in time")));
     }
 
     /** Fails a pending acquire after the owner has acknowledged its caller's cancel. */
@@ -695,6 +705,14 @@ public final class LockCoordinator {
         if (entry.ticket.isPresent() && entry.caller.isPresent()) {
             observer.waited(end, ticker.nanoTime() - entry.callerArrivedNanos);
         }
+    }
+
+    /** In its grace period, an owner holds tries back and queues waits, so that is why they fail. */
+    private OperationFailure explained(PendingAcquire entry, OperationFailure failure) {
+        return graceLeft
+                .apply(entry.shard)
+                .map(left -> LockFailures.inGrace(failure, left))
+                .orElse(failure);
     }
 
     private boolean isOver(PendingAcquire entry) {

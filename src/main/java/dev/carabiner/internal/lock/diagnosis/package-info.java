@@ -1,6 +1,6 @@
 /**
- * Shows an operator who held a lock, and which waits are deadlocked. This package only observes: no
- * grant depends on it, and it stores nothing in a register.
+ * Shows an operator who held a lock, which waits are deadlocked, and how long a grace period lasts.
+ * This package only observes: no grant depends on it, and it stores nothing in a register.
  *
  * <p>May use {@code dev.carabiner}, {@code values}, {@code lock}, {@code lock.messages},
  * {@code lock.rules}, {@code protocol}, {@code base.binary}, {@code base.text},

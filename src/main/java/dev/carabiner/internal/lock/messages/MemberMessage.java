@@ -216,7 +216,7 @@ public sealed interface MemberMessage {
     }
 
     /**
-     * A query about history or deadlocks, or its response. No lock depends on it.
+     * A query about history or deadlocks, a notice, or the response. No lock depends on it.
      *
      * @param number identifies the query at the member that sent it
      * @param topic empty in a response

@@ -46,6 +46,7 @@ public final class LaneServices {
     private final LaneOutput output;
     private final boolean replicated;
     private final Duration coldStartGrace;
+    private final Duration anewGrace;
     private final Deadlines deadlines;
     private final LockObserver observer;
     private final RequestLogContext logContext;
@@ -83,6 +84,7 @@ public final class LaneServices {
                 new TombstoneMemory(settings.limits().tombstoneBytes()), new WaitMemory(settings.waitBytes()));
         this.replicated = settings.replicated();
         this.coldStartGrace = settings.coldStartGrace();
+        this.anewGrace = settings.anewGrace();
         this.deadlines = new Deadlines(timers);
         this.groupCommit = new GroupCommit(
                 settings.durable(), timers, ticker, () -> distances.get().isQuorumFar());
@@ -219,5 +221,9 @@ public final class LaneServices {
 
     Duration coldStartGrace() {
         return coldStartGrace;
+    }
+
+    Duration anewGrace() {
+        return anewGrace;
     }
 }

@@ -323,8 +323,8 @@ final class ShardClaim {
             later(this::readRing);
             return;
         }
-        ShardState next = Ownership.claim(
-                found, services.memberId(), !services.isReplicated(), services.coldStartGrace(), services.now());
+        ShardState next =
+                Ownership.claim(found, services.memberId(), !services.isReplicated(), graceOf(found), services.now());
         new Commit(services, register, bytes, next)
                 .run()
                 .otherwise(Optional.empty())
@@ -372,10 +372,21 @@ final class ShardClaim {
                         coordinators,
                         LockLimits.RECLAIM_PERIOD.plus(
                                 services.distances().slowestReply(coordinators).multipliedBy(2))),
-                services.coldStartGrace(),
+                graceOf(found),
                 services.memory(),
                 now);
         return new ShardLane.Serving(stored, soft);
+    }
+
+    /**
+     * A shard of a group that was begun anew counts as new until its grace period has ended once. That
+     * includes a shard that the survivor never knew. The id of the group tells the two kinds of grace
+     * apart, because it outlasts every change of owner and every restart.
+     */
+    private Duration graceOf(Optional<ShardState> found) {
+        return Ownership.mayBeNew(found) && register.mayBeBegunAnew()
+                ? services.anewGrace()
+                : services.coldStartGrace();
     }
 
     private void later(Runnable step) {

@@ -95,6 +95,11 @@ public final class ShardLane {
         return serving == null ? 0 : serving.soft().waiting();
     }
 
+    /** The rest of the shard's grace period; 0 if it has none, or is not served here. */
+    public long graceMillis() {
+        return serving == null ? 0 : serving.soft().graceMillis(services.nowNanos());
+    }
+
     public boolean isIdle() {
         return serving == null && claim == null;
     }

@@ -191,7 +191,7 @@ public final class LockRules {
                     .filter(lease -> !lease.isInMinimumHold())
                     .isPresent();
             if (current && batch.soft.isInGrace()) {
-                return Optional.of(Refusals.inGrace());
+                return Optional.of(Refusals.inGrace(batch));
             }
             return Optional.of(new LockReply.Checked(current, view.newestToken()));
         }

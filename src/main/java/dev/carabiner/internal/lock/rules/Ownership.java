@@ -59,9 +59,9 @@ public final class Ownership {
      * @param found the state that the claim replaced
      * @param transfer the soft state that the former owner sent with exactly that state, if any
      * @param reclaims what to wait for, if the former owner sent nothing
-     * @param grace how long a new register grants nothing, whichever member owns it. The base of
-     *     tokens counts seconds, so a restarted cluster must not grant in the second in which it
-     *     stopped
+     * @param grace how long a register that {@link #mayBeNew} grants nothing, whichever member owns it.
+     *     The base of tokens counts seconds, so a restarted cluster must not grant in the second in
+     *     which it stopped
      * @param memory the memory limits that this shard shares with the others of the member
      */
     public static SoftState begin(
@@ -106,15 +106,18 @@ public final class Ownership {
         return soft;
     }
 
+    /** Whether a register may still be in its grace period: its last token is a base until that ends. */
+    public static boolean mayBeNew(Optional<ShardState> found) {
+        return found.map(state -> state.lastToken().isBase()).orElse(true);
+    }
+
     /**
      * Returns the rest of the grace period. The period belongs to the register, not to its first
-     * owner: otherwise the second member to start would end it for all shards that move there. A
-     * register whose last token is a base has granted nothing yet, so it may be new. Members share
-     * no clock, so its period restarts unless the former owner has sent the remaining time.
+     * owner: otherwise the second member to start would end it for all shards that move there. Members
+     * share no clock, so the period restarts unless the former owner has sent the remaining time.
      */
     private static Duration graceLeft(Optional<ShardState> found, Optional<SoftTransfer> transfer, Duration grace) {
-        boolean mayBeNew = found.map(state -> state.lastToken().isBase()).orElse(true);
-        if (!mayBeNew) {
+        if (!mayBeNew(found)) {
             return Duration.ZERO;
         }
         return transfer.map(moved -> Duration.ofMillis(moved.graceMillis())).orElse(grace);

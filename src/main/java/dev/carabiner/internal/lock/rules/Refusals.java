@@ -51,10 +51,11 @@ final class Refusals {
     }
 
     /** Refuses to report a lease as held during the grace period, when that is not certain. */
-    static LockReply.Refused inGrace() {
+    static LockReply.Refused inGrace(Batch batch) {
+        long seconds = (batch.soft.graceMillis(batch.now.nanos()) + 999) / 1000;
         return refusal(
                 Refusal.UNAVAILABLE,
-                "the cluster has begun anew, and confirms no lease until locks.coldStartGrace has passed; try again");
+                "the cluster has begun anew, and confirms no lease until its grace period ends in " + seconds + " s");
     }
 
     static LockReply.Refused tooMany(String what, long limit) {

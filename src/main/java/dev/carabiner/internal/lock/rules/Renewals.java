@@ -44,7 +44,7 @@ final class Renewals {
             return Refusals.replaced(found.get(), token);
         }
         if (soft.isInGrace()) {
-            return Refusals.inGrace();
+            return Refusals.inGrace(batch);
         }
         return act.apply(found.get());
     }
@@ -87,7 +87,7 @@ final class Renewals {
             return Refusals.replaced(found.get(), Optional.of(command.token()));
         }
         if (soft.isInGrace()) {
-            return Refusals.inGrace();
+            return Refusals.inGrace(batch);
         }
         HeldLease lease = addInvocation(found.get(), command.invocationId());
         LeaseTimer timer = timerOf(lease);
@@ -104,7 +104,7 @@ final class Renewals {
      */
     LockReply retriedAcquire(HeldLease held, LockCommand.Acquire command) {
         if (soft.isInGrace()) {
-            return Refusals.inGrace();
+            return Refusals.inGrace(batch);
         }
         HeldLease lease = addInvocation(held, command.invocationId());
         renewed(lease, command.origin());

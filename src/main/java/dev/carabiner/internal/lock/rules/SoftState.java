@@ -162,7 +162,7 @@ public final class SoftState {
     }
 
     /** The rest of the grace period, rounded up. */
-    long graceMillis(long nowNanos) {
+    public long graceMillis(long nowNanos) {
         return graceEndNanos.isEmpty() ? 0 : Math.max(0, (graceEndNanos.getAsLong() - nowNanos + 999_999) / 1_000_000);
     }
 

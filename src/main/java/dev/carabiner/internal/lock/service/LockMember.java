@@ -15,6 +15,7 @@ import dev.carabiner.internal.lock.coordinator.LockRouter;
 import dev.carabiner.internal.lock.coordinator.LossSubscriptions;
 import dev.carabiner.internal.lock.coordinator.Watches;
 import dev.carabiner.internal.lock.diagnosis.Diagnosis;
+import dev.carabiner.internal.lock.diagnosis.GraceNotices;
 import dev.carabiner.internal.lock.messages.MemberMessage;
 import dev.carabiner.internal.lock.messages.MemberMessageCodec;
 import dev.carabiner.internal.lock.owner.InterestedCoordinators;
@@ -79,6 +80,7 @@ public final class LockMember {
     private final HotLocks hotLocks;
     private final ClosedConnections closedConnections;
     private final Diagnosis diagnosis;
+    private final GraceNotices graces;
 
     // Owned by the coordination context.
     private Set<String> members = Set.of();
@@ -108,9 +110,10 @@ public final class LockMember {
         }
         this.router = new LockRouter(
                 ports, ring, settings, this::send, () -> coordinator().backlog());
-        this.coordinator = new LockCoordinator(ports, router, shards, settings, context.waits());
-        this.closedConnections = new ClosedConnections(ports, router, coordinator.reclaimer(), watches);
         this.diagnosis = Diagnosis.of(ports, ring, this::send, settings.historyBytes(), this::read);
+        this.graces = new GraceNotices(ports, diagnosis.surveys(), settings.shards(), this::ownGraceMillis);
+        this.coordinator = new LockCoordinator(ports, router, shards, settings, context.waits(), graces::left);
+        this.closedConnections = new ClosedConnections(ports, router, coordinator.reclaimer(), watches);
         outbox.reportEndedLeasesTo(diagnosis.history());
     }
 
@@ -215,6 +218,15 @@ public final class LockMember {
 
     public Diagnosis diagnosis() {
         return diagnosis;
+    }
+
+    /** Returns the time until the last grace period of the cluster's shards ends; empty if none is in one. */
+    public Optional<Duration> graceLeft() {
+        return graces.longestLeft();
+    }
+
+    private long ownGraceMillis(int shard) {
+        return lane(shard).map(ShardLane::graceMillis).orElse(0L);
     }
 
     private Future<LockView> read(LockName lock) {
@@ -401,6 +413,7 @@ public final class LockMember {
             coordinator.reclaimer().reclaimWaitsOf(message.owner(), message.shard());
             watches.sendInterestTo(message.owner());
             lane(message.shard()).ifPresent(known -> router.onClaimed(message));
+            graces.onClaimed(message.shard());
             return true;
         }
 

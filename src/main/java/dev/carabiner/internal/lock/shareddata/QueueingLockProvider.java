@@ -282,7 +282,7 @@ public final class QueueingLockProvider implements LockProvider {
                 .isPresent();
         boolean justStarted = System.nanoTime() - begunNanos < START_TIMEOUT.toNanos();
         if (late) {
-            fail(caller, timedOut(caller, ""));
+            fail(caller, timedOut(caller, LockFailures.isInGrace(cause) ? ": " + cause.getMessage() : ""));
         } else if (LockFailures.retryAfter(cause).isPresent()) {
             fail(caller, timedOut(caller, ": this member is saturated: " + cause.getMessage()));
         } else if (!code.equals(Optional.of(ErrorCode.UNAVAILABLE)) || !pending.contains(caller)) {

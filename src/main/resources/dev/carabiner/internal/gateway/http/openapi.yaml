@@ -1207,7 +1207,8 @@ paths:
       summary: Recovers from a permanent loss of quorum, using the state of one surviving voter
       description: |
         The leases known to this voter are kept, and tokens keep increasing. The newest leases may be missing, so nothing is
-        granted or renewed for `locks.coldStartGrace`. Fails with `conflict` unless a majority of the voters is known to be gone.
+        granted or renewed for the longer of `locks.coldStartGrace` and `locks.ttl.default`.
+        Fails with `conflict` unless a majority of the voters is known to be gone.
         Name the voter in `raft.survivor` of `cluster.get`. Any member accepts the request, even one that is not ready.
       security: [{}, {token: [admin]}]
       requestBody:
@@ -2051,6 +2052,13 @@ components:
           description: |
             Whether, in the last 10 s, an acquire waited over 1 s for its turn at the answering member, or was refused for
             lack of room. Members of older releases omit the field, and so does one that has not joined.
+        grace:
+          type: integer
+          format: int64
+          minimum: 1
+          description: |
+            The rest of the grace period, in milliseconds; absent if there is none. A cluster that is new or was begun anew
+            grants and renews nothing until then. The period starts again if the owner of the locks crashes in it.
     Health:
       type: object
       additionalProperties: true
@@ -2112,6 +2120,11 @@ components:
                 noQuorum:
                   type: boolean
                   description: With `unavailable`, that this member has lost the quorum.
+                grace:
+                  type: integer
+                  format: int64
+                  minimum: 1
+                  description: For `lock.acquire`, the rest of the grace period in which the lock is not granted, in milliseconds.
                 loadFailed:
                   type: boolean
                   description: For `entity.request`, that a host could not load the entity. Another member would fare no better.

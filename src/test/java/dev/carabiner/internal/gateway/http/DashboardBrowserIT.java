@@ -150,6 +150,23 @@ class DashboardBrowserIT {
     }
 
     @Test
+    void grace_isAWarningWithItsRest_thatHidesNoOutage() throws Exception {
+        String title = "document.getElementById('health-title')?.textContent";
+        JsonObject whole = ShopDocuments.cluster("whole: all 3 voters are present", 1);
+        member.answer("cluster.get", whole.copy().put("grace", 84_200));
+        open();
+
+        browser.awaitValue(title, "Grace period: no lock is granted for another 1 min 25 s");
+        browser.awaitText("link", "No grants");
+
+        member.answer("cluster.get", ShopDocuments.cluster("parked: 1 voter", 0).put("grace", 80_000));
+        browser.awaitValue(title, "Too few voters: no lock is granted");
+
+        member.answer("cluster.get", whole);
+        browser.awaitValue(title, "Healthy");
+    }
+
+    @Test
     void saturatedMember_isAWarning_thatHidesNoOutage() throws Exception {
         String title = "document.getElementById('health-title')?.textContent";
         JsonObject whole = ShopDocuments.cluster("whole: all 3 voters are present", 1);

@@ -792,7 +792,7 @@ final class ShardLaneTest {
                         () -> Distances.NONE,
                         LockObserver.NONE),
                 ring,
-                new LockSettings(8, true, false, Duration.ZERO, LockLimits.DEFAULT, 1, 1, 0));
+                new LockSettings(8, true, false, Duration.ZERO, Duration.ZERO, LockLimits.DEFAULT, 1, 1, 0));
         successor.start();
 
         ring.show(ManualRing.viewBesideALeave(2, "m2", staying, leaving));

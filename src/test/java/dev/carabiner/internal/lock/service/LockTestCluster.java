@@ -47,6 +47,7 @@ import java.util.function.BiPredicate;
  */
 public final class LockTestCluster {
     public static final LockName LOCK = new LockName("L");
+    public static final Duration DEFAULT_TTL = Duration.ofSeconds(30);
 
     public final ManualTime time = new ManualTime();
     public final ScriptedRegister register = new ScriptedRegister(time);
@@ -95,7 +96,8 @@ public final class LockTestCluster {
 
     public void add(String id, LockLimits limits, Duration grace) {
         ManualRing ring = new ManualRing();
-        LockSettings settings = new LockSettings(shards, true, durable, grace, limits, 1_000, waitBytes, historyBytes);
+        LockSettings settings =
+                new LockSettings(shards, true, durable, grace, DEFAULT_TTL, limits, 1_000, waitBytes, historyBytes);
         ScriptedBus bus = new ScriptedBus((to, bytes) -> deliver(to, MemberMessageCodec.decode(bytes)));
         LockPorts ports = new LockPorts(id, time, time, bus, this::registerOf, () -> Distances.NONE, observer);
         LockMember member = new LockMember(ports, ring, settings);

@@ -58,12 +58,33 @@ export function judge(raft) {
 }
 
 /**
- * Adds the load of the member to the state of the voters. An outage makes acquires pile up too, and matters more.
+ * Adds the grace period to the state of the voters, unless they grant nothing anyway.
+ *
+ * @param {Record<string, any>} told
+ * @param {number | undefined} grace the rest of the period, in milliseconds
+ */
+function withGrace(told, grace) {
+  if (grace === undefined || told.isOutage) {
+    return told;
+  }
+  const title = `Grace period: no lock is granted for another ${age(Math.ceil(grace / 1000) * 1000)}`;
+  const text = 'The cluster is new or was begun anew, and waits until leases that it may not know have ended.';
+  return {
+    ...told,
+    level: 'warn',
+    title: told.level === 'good' ? title : `${title}. ${told.title}`,
+    text: `${text} ${told.text}`,
+    isInGrace: true,
+  };
+}
+
+/**
+ * Adds the load of the member to the state of the cluster. An outage makes acquires pile up too, and matters more.
  *
  * @param {Record<string, any>} cluster the result of `cluster.get`
  */
-function judgeWithLoad({ raft, member, saturated }) {
-  const told = judge(raft);
+function judgeWithLoad({ raft, member, saturated, grace }) {
+  const told = withGrace(judge(raft), grace);
   if (!saturated || told.isOutage) {
     return told;
   }
@@ -225,7 +246,7 @@ export class Health {
     const [text, level] = session.isConnected
       ? told.old
         ? ['No response', 'warn']
-        : [told.isOutage ? 'No grants' : told.level === 'good' ? 'Live' : 'Connected', told.level]
+        : [told.isOutage || told.isInGrace ? 'No grants' : told.level === 'good' ? 'Live' : 'Connected', told.level]
       : session.wantsToken
         ? ['Token needed', 'warn']
         : session.isCut
