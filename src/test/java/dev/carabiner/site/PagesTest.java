@@ -37,7 +37,7 @@ class PagesTest {
 
     /**
      * Members of one name on one host find each other, and refuse one whose {@code cluster.raft}
-     * differs. The application serves alone and the servers need a quorum, so their names must differ.
+     * differs. The application is in remote mode and the servers are not, so their names must differ.
      */
     @Test
     void firstPrograms_formSeparateClusters() {

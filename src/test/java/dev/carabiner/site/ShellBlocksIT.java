@@ -42,7 +42,7 @@ final class ShellBlocksIT {
 
     /** What differs between runs: fencing tokens, waits, names of members, and hashes of access tokens. */
     private static final Pattern VARYING =
-            Pattern.compile("\\b\\d{16}\\b|(?<=\"waited\":)\\d+|127\\.0\\.0\\.1:59\\d\\d|(?<=sha256:)\\w+");
+            Pattern.compile("\\b\\d{16}\\b|(?<=\"waited\":)\\d+|node-\\d|(?<=sha256:)\\w+");
 
     @TempDir
     private Path directory;
