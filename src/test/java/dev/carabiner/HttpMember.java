@@ -43,6 +43,14 @@ public record HttpMember(String url) {
         return answer.getLong("token");
     }
 
+    /** Adds one to a counter, once the member serves, and returns the new value. */
+    public long count(String counter) {
+        JsonObject unused = settled(() -> send(request("/v1/counters/" + counter)));
+        return send(request("/v1/counters/" + counter + "/add")
+                        .POST(HttpRequest.BodyPublishers.ofString("{\"delta\": 1}")))
+                .getLong("value");
+    }
+
     /** Sends one request, and returns its result or error. */
     public JsonObject post(String lock, String operation, String leaseId) {
         JsonObject args = JsonObject.of("leaseId", leaseId);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.config.CarabinerOptions;
+import dev.carabiner.internal.base.text.UpgradeStep;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,6 +92,12 @@ class PagesTest {
                         .filter(link -> !page.resolves(link))
                         .map(link -> page + ": " + link)))
                 .isEmpty();
+    }
+
+    @Test
+    void upgrading_hasEachStepThatARefusalNames() {
+        assertThat(UpgradeStep.values())
+                .allMatch(step -> Page.named("upgrading").text().contains("\n### " + step.title() + "\n"));
     }
 
     @Test
