@@ -46,7 +46,7 @@ public final class MemberRegisters implements LiveMembers, CounterTable {
     private final Optional<DataDirectory> directory;
     private final ConsensusHost host;
     private final ClusterIdRegister clusterId;
-    private final long openedNanos = System.nanoTime();
+    private final long openedNanos;
 
     /** The identity of this member. The id changes with each incarnation; the name does not. */
     public record Self(String id, String name, Optional<DataDirectory> directory) {}
@@ -54,6 +54,7 @@ public final class MemberRegisters implements LiveMembers, CounterTable {
     private MemberRegisters(Vertx vertx, Mesh mesh, Self member, boolean loopback, CarabinerOptions options) {
         this.vertx = vertx;
         this.mesh = mesh;
+        this.openedNanos = mesh.ticker().nanoTime();
         this.directory = member.directory();
         ContextTimers timers = new ContextTimers(mesh.context());
         this.clusterId = new ClusterIdRegister(register(ClusterIdRegister.NAME), this::generation, timers);
@@ -102,7 +103,7 @@ public final class MemberRegisters implements LiveMembers, CounterTable {
      */
     public Future<Void> refuseVoterInMemory() {
         return call(() -> Polls.until(
-                        vertx, () -> host.hearsAllVoters() || System.nanoTime() - openedNanos > ANNOUNCEMENT_TIMEOUT.toNanos())
+                        vertx, () -> host.hearsAllVoters() || mesh.ticker().nanoTime() - openedNanos > ANNOUNCEMENT_TIMEOUT.toNanos())
                 .compose(heard -> host.voterInMemory()
                         .map(voter -> Future.<Void>failedFuture(new IllegalStateException("the voter " + voter
                                 + " has no data.dir (expected: a directory on each voter before this member joins)"
