@@ -5,6 +5,7 @@ import com.hazelcast.config.Config;
 import com.hazelcast.config.MapConfig;
 import com.hazelcast.core.HazelcastInstance;
 import dev.carabiner.config.CarabinerOptions;
+import dev.carabiner.internal.base.text.UpgradeStep;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -17,8 +18,14 @@ import java.util.stream.Collectors;
  * <p>The applications leave, also those that came first, so that nodes can return to their quorum.
  * Only a voter with settings that is older than all nodes makes the nodes leave instead. Applications
  * are not compared with each other, because they differ during an update that adds a setting.
+ *
+ * <p>A node without a vote that finds such an application joins as a lite member, which holds no
+ * entries. An operator needs one to recover a cluster of applications.
  */
 final class MapSettings {
+    /** The notice on the mesh of a member whose maps have settings. */
+    static final String NOTICE = "maps";
+
     /** The names of the maps that have settings, one on each line. */
     private static final String MAPS = "carabiner.maps";
 
@@ -38,10 +45,13 @@ final class MapSettings {
         this.maps = Optional.ofNullable(self.getAttribute(MAPS)).orElseGet(() -> configuredIn(hazelcast.getConfig()));
     }
 
-    static void publish(Config config, CarabinerOptions options, boolean node) {
+    /** @param foundSettings whether a connected member has sent {@link #NOTICE} */
+    static void publish(Config config, CarabinerOptions options, boolean node, boolean foundSettings) {
         String maps = configuredIn(config);
         config.getMemberAttributeConfig().setAttribute(MAPS, maps);
-        if (node || (!maps.isEmpty() && options.cluster().vote())) {
+        if (node && foundSettings && !options.cluster().vote()) {
+            config.setLiteMember(true);
+        } else if (node || (!maps.isEmpty() && options.cluster().vote())) {
             config.getMemberAttributeConfig().setAttribute(RANK, node ? NODE : VOTER);
         }
     }
@@ -70,7 +80,7 @@ final class MapSettings {
         return "maps with settings: " + maps.lines().toList() + " on " + application + " (expected: none, because "
                 + node + " is a node or comes from Carabiner.join, and would hold entries without their time to live,"
                 + " eviction or backups). Remove the settings, or give the application remote.members and a"
-                + " cluster.name of its own";
+                + " cluster.name of its own" + UpgradeStep.MAPS;
     }
 
     private static boolean isNode(Member member) {

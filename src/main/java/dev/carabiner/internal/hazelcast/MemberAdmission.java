@@ -52,6 +52,10 @@ final class MemberAdmission {
         return settings.refusal(elders).or(this::refusalOfMaps);
     }
 
+    boolean hasMapSettings() {
+        return maps.hasAny();
+    }
+
     /** Returns why this member must leave although it was admitted: a node has joined its maps. */
     Optional<String> displacement() {
         return maps.hasAny() ? refusalOfMaps() : Optional.empty();

@@ -175,6 +175,9 @@ final class MemberLifecycle {
         });
         joinedCluster = Optional.of(new JoinedCluster(hazelcast, vertx, admission, stopped, ending));
         registrationRepair = Optional.of(entries.keep(vertx, hazelcast, manager.getNodeId(), manager::getNodeInfo));
+        if (admission.hasMapSettings()) {
+            mesh.notice(MapSettings.NOTICE, "");
+        }
         mesh.ifOpen(open -> {
             quiet.follow(open, hazelcastAddress());
             if (setup.meshDiscovers()) {

@@ -3,6 +3,7 @@ package dev.carabiner.internal.hazelcast;
 import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.config.Port;
 import dev.carabiner.internal.consensus.host.DataDirectory;
+import dev.carabiner.internal.mesh.DiscoveredMember;
 import dev.carabiner.internal.mesh.Endpoint;
 import dev.carabiner.internal.mesh.Hello;
 import dev.carabiner.internal.mesh.Mesh;
@@ -159,13 +160,24 @@ final class MemberMesh {
             return Future.succeededFuture();
         }
         Mesh mesh = get();
-        return CallerPromise.call(vertx, mesh.context(), () -> Polls.until(vertx, mesh::hasSearched)
-                .compose(searched -> mesh.discoveredMembers().stream()
-                        .filter(other -> other.notices().orElse(Map.of()).containsKey(SharedSettings.ONLY_VOTER))
-                        .findFirst()
-                        .map(first -> Future.<Void>failedFuture(
-                                new IllegalStateException(SharedSettings.secondVoter("the member " + first.name()))))
-                        .orElseGet(Future::succeededFuture)));
+        return CallerPromise.call(vertx, mesh.context(), () -> Polls.until(vertx, mesh::hasSearched))
+                .compose(searched -> memberWith(vertx, SharedSettings.ONLY_VOTER))
+                .compose(first -> first.isPresent()
+                        ? Future.failedFuture(
+                                new IllegalStateException(SharedSettings.secondVoter("the member " + first.get())))
+                        : Future.succeededFuture());
+    }
+
+    /** Returns the name of a member that the mesh has found with this notice; empty if the mesh is not open. */
+    Future<Optional<String>> memberWith(Vertx vertx, String notice) {
+        return open.map(mesh -> CallerPromise.call(
+                        vertx,
+                        mesh.context(),
+                        () -> Future.succeededFuture(mesh.discoveredMembers().stream()
+                                .filter(other -> other.notices().orElse(Map.of()).containsKey(notice))
+                                .map(DiscoveredMember::name)
+                                .findFirst())))
+                .orElseGet(() -> Future.succeededFuture(Optional.empty()));
     }
 
     private boolean isOnlyVoter() {

@@ -17,6 +17,7 @@
  *   <li>Hazelcast keeps no register, and finds no voter. A working quorum does not depend on it.
  *   <li>A process starts only if its settings say where its locks live ({@link LockPlace}), and votes
  *       only with a data directory.
+ *   <li>No node holds entries of an application whose maps have settings ({@link MapSettings}).
  *   <li>A member whose cluster-wide settings differ touches no register.
  *   <li>The ports of members serve only the protocol between members. The port of Hazelcast has no
  *       protection of its own. The port of the event bus has TLS if the settings ask for it

@@ -5,6 +5,7 @@ import static dev.carabiner.cluster.TestCluster.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.hazelcast.cluster.Member;
 import com.hazelcast.config.MapConfig;
 import com.hazelcast.core.HazelcastInstance;
 import dev.carabiner.ChildProcess;
@@ -76,18 +77,36 @@ final class MapSettingsIT {
     }
 
     @Test
-    void node_besideAVoterWithSettings_isRefused_andAllApplicationsStay() throws InterruptedException {
+    void node_withoutAVote_joinsButHoldsNoEntries_andAllApplicationsStay() throws InterruptedException {
         List<CarabinerClusterManager> managers =
                 List.of(withSettings(voter()), withoutSettings(nonVoter()), withSettings(nonVoter()));
         managers.forEach(applications::start);
 
-        ChildProcess node = startNode(nonVoter());
+        startNode(nonVoter()).awaitLine(line -> line.startsWith("carabiner ready "), START_TIMEOUT);
 
-        node.awaitError(REFUSAL + "the member at 127.0.0.1:", START_TIMEOUT);
-        assertThat(node.awaitExit(START_TIMEOUT)).isNotZero();
+        assertThat(managers.get(0).getHazelcastInstance().getCluster().getMembers())
+                .extracting(Member::isLiteMember)
+                .containsExactly(false, false, false, true);
         for (CarabinerClusterManager manager : managers) {
             awaitUntil("health", () -> await(manager.checkHealth()).status() == Status.UP);
         }
+    }
+
+    @Test
+    void node_thatMayVote_isRefusedBesideAVoterWithSettings() throws InterruptedException {
+        Map<String, String> first = new HashMap<>(voter());
+        Map<String, String> second = new HashMap<>(member(
+                TestCluster.freePorts(1).remove(), "data.dir", directory.resolve("node").toString()));
+        List.of(first, second).forEach(member -> member.put("cluster.raft", "3"));
+        CarabinerClusterManager application = withSettings(first);
+        applications.start(application);
+
+        ChildProcess node = startNode(second);
+
+        node.awaitError(REFUSAL + "the member at 127.0.0.1:", START_TIMEOUT);
+        assertThat(node.awaitExit(START_TIMEOUT)).isNotZero();
+        assertThat(application.getHazelcastInstance().getLifecycleService().isRunning())
+                .isTrue();
     }
 
     private static void assertGrants(Vertx application) {

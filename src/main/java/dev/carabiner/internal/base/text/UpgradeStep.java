@@ -5,6 +5,7 @@ public enum UpgradeStep {
     MEMORY("Voters in memory"),
     AUTO("Auto with directories"),
     DISCOVERY("Voters that Hazelcast finds"),
+    MAPS("Nodes beside maps with settings"),
     REMOTE("Remote mode without discovery");
 
     private final String title;
