@@ -143,8 +143,9 @@ final class PodApplication extends VerticleBase {
 
     private void useEntities(Carabiner carabiner) {
         TypedEntity<String, String> echo = Future::succeededFuture;
+        EntityOptions options = EntityOptions.defaults().withPartitions(ENTITIES);
         TypedEntities<String, String> entities =
-                carabiner.keyed().entities(ECHO, EntityOptions.defaults(), context -> Future.succeededFuture(echo));
+                carabiner.keyed().entities(ECHO, options, context -> Future.succeededFuture(echo));
         Supplier<Future<CompositeFuture>> callAll = () -> Future.all(IntStream.range(0, ENTITIES)
                 .mapToObj(key -> entities.request("key-" + key, "hello"))
                 .toList());

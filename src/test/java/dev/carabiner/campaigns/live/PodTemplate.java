@@ -23,12 +23,11 @@ record PodTemplate(PodMode mode, Path directory, List<LiveMember> nodes) {
     private static final String SERVICE = "shop-members";
     private static final String SAMPLE = "An application with the ring or entities";
 
-    /** The default of 271 partitions overloads two cores. Vert.x, not a hook, ends Hazelcast. */
+    /** Vert.x, not a hook, ends Hazelcast. */
     private static final String CLUSTER_XML = """
             <hazelcast xmlns="http://www.hazelcast.com/schema/config">
               <cluster-name>shop</cluster-name>
               <properties>
-                <property name="hazelcast.partition.count">13</property>
                 <property name="hazelcast.shutdownhook.enabled">false</property>
                 <property name="hazelcast.phone.home.enabled">false</property>
               </properties>
@@ -74,6 +73,7 @@ record PodTemplate(PodMode mode, Path directory, List<LiveMember> nodes) {
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
                 "-XX:MetaspaceSize=256m",
+                "-Dhazelcast.partition.count=13", // The default of 271 overloads two cores.
                 "-Djava.net.preferIPv4Stack=true",
                 "-Djava.util.concurrent.ForkJoinPool.common.parallelism=4",
                 "-Djava.util.logging.config.file=src/test/resources/logging.properties",
