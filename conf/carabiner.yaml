@@ -229,7 +229,8 @@ locks:
 
   ttl:
     # Time to live of a lease whose request specifies none. Default: 30s. Cost of more: a lock stays held for longer
-    # after its holder dies. Cost of less: more renewals, and less tolerance for a slow holder.
+    # after its holder dies. Cost of less: more renewals, and less tolerance for a slow holder. Nothing is granted
+    # for this long after --begin-anew.
     default: 30s
     # The shortest and the longest time to live that a client may request. Defaults: 100ms and 24h; at most 1h and
     # 720h.

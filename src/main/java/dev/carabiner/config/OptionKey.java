@@ -272,7 +272,7 @@ enum OptionKey {
             "locks.ttl.default",
             "30s",
             "`locks.ttl.min` to `locks.ttl.max`",
-            "time to live of a lease whose request specifies none",
+            "time to live of a lease whose request specifies none; nothing is granted for that long after `--begin-anew`",
             "more: a lock stays held for longer after its holder dies; less: more renewals"),
     LOCKS_TTL_MIN(
             "locks.ttl.min",
