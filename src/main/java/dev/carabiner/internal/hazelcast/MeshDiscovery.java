@@ -28,6 +28,13 @@ final class MeshDiscovery extends TcpIpConfig {
 
     private static final long RESPONSE_TIMEOUT_SECONDS = 5;
 
+    /**
+     * If a round of joining ends while the join completes, Hazelcast 5.7.0 forgets its master, and the
+     * member is cut off for over a minute. Short rounds make that likely on busy cores. A round ends
+     * early when all addresses refuse.
+     */
+    private static final int JOIN_ROUND_SECONDS = 30;
+
     private final Vertx vertx;
     private final Mesh mesh;
     private final String name;
@@ -45,7 +52,7 @@ final class MeshDiscovery extends TcpIpConfig {
         this.name = name;
         this.memberId = memberId;
         setEnabled(true);
-        setConnectionTimeoutSeconds(1);
+        setConnectionTimeoutSeconds(JOIN_ROUND_SECONDS);
     }
 
     /** Called by Hazelcast, on threads that may wait. */
