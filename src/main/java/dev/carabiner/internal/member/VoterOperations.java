@@ -67,7 +67,11 @@ record VoterOperations(
     public Future<String> beginAnew(BeginAnewArgs args) {
         RaftStatus status = cluster.raftStatus();
         String asked = "member: " + args.member();
-        return names(status).compose(name -> voters(status).stream()
+        // A member that has lost its directory runs under the name of a voter, but has nothing to begin with.
+        List<String> candidates = status.survivors().isEmpty()
+                ? voters(status)
+                : status.survivors().stream().map(RaftStatus.Survivor::id).toList();
+        return names(status).compose(name -> candidates.stream()
                 .filter(id -> name.apply(id).equals(args.member()))
                 .findFirst()
                 .map(id -> cluster.registers().beginAnew(id).recover(failure -> naming(asked, failure)))
