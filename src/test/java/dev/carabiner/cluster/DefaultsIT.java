@@ -80,6 +80,9 @@ final class DefaultsIT {
         assertThat(second.err()).anyMatch(line -> line.contains("data.dir: " + folders().resolve("1")));
         stop(second);
         assertThat(refusalOf(node("--name", "other"))).contains("was written with name node-1");
+        Path noVote = Files.writeString(folder.resolve("no-vote.yaml"), "cluster: {vote: false}");
+        assertThat(refusalOf(node("--config", "" + noVote, "--data-dir", "" + folders().resolve("1"))))
+                .contains("has the state of a voter, but cluster.vote is false");
 
         List<ChildProcess> three = List.of(node("--raft", "3"), node("--raft", "3"), node("--raft", "3"));
         for (ChildProcess node : three) {

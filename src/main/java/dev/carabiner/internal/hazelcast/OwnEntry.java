@@ -44,7 +44,7 @@ record OwnEntry(CarabinerOptions options, Mesh mesh, String memberId) {
                 false,
                 "cluster.join: " + options.cluster().join().get(0) + " (expected: the address of this member, "
                         + mesh.address() + ", because it has a data.dir and the cluster has one voter; or"
-                        + " cluster.vote: false)" + UpgradeStep.AUTO);
+                        + " no data.dir)" + UpgradeStep.AUTO);
     }
 
     /** Reports the refusal if a name in the list leads to this member only after its start. */

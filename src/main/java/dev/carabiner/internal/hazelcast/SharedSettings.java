@@ -95,8 +95,8 @@ final class SharedSettings {
     }
 
     static String secondVoter(String first) {
-        return "data.dir: " + first + " is the only voter, with another directory (expected: cluster.vote: false on"
-                + " one of the two, or three voters and cluster.raft: 3 on all)" + UpgradeStep.AUTO;
+        return "data.dir: " + first + " is the only voter, with another directory (expected: cluster.vote: false and"
+                + " no data.dir on one of the two, or three voters and cluster.raft: 3 on all)" + UpgradeStep.AUTO;
     }
 
     /** Nobody has to set {@code cluster.raft} for these values to meet. */

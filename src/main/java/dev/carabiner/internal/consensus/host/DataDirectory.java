@@ -95,7 +95,7 @@ public final class DataDirectory implements DirectoryAccess {
             try {
                 JournalContent found = read(path);
                 found.refusal(options.name(), settings)
-                        .or(() -> isOnlyVoter(options) ? refusalAsOnlyVoter(found) : Optional.empty())
+                        .or(() -> options.cluster().voters() > 1 ? Optional.empty() : refusalWithOneVoter(found, options))
                         .ifPresent(reason -> {
                             throw refusal(path, reason);
                         });
@@ -116,7 +116,13 @@ public final class DataDirectory implements DirectoryAccess {
         return options.cluster().voters() == 1 && options.cluster().vote();
     }
 
-    private static Optional<String> refusalAsOnlyVoter(JournalContent found) {
+    private static Optional<String> refusalWithOneVoter(JournalContent found, CarabinerOptions options) {
+        if (!options.cluster().vote()) {
+            // It would resume its seat, which is a majority, and serve beside the only voter.
+            return Optional.of("has the state of a voter, but cluster.vote is false (expected: no data.dir beside the"
+                            + " only voter)")
+                    .filter(refusal -> found.hasSeat());
+        }
         if (found.damage().isPresent()) {
             return Optional.of("has a damaged journal: " + found.damage().get() + " (expected: an intact one, because"
                     + " no other voter has the state. To start without leases and counters, wait for the longest ttl,"
