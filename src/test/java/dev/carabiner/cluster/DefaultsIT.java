@@ -9,7 +9,6 @@ import dev.carabiner.Platform;
 import dev.carabiner.TestJvm;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,9 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Processes with no setting but a cluster name and ports grant no lock twice, and forget nothing. */
 final class DefaultsIT {
-    /** Longer than any timeout after which a member gives up on silent ones. */
-    private static final Duration LONG_PAUSE = Duration.ofSeconds(15);
-
     private final String cluster = "test-" + UUID.randomUUID();
     private final List<ChildProcess> processes = new ArrayList<>();
 
@@ -97,22 +93,23 @@ final class DefaultsIT {
 
     @Test
     void nodes_whileTheVoterIsPaused_grantNothing() throws Exception {
-        ChildProcess voter = ready(node());
-        ChildProcess other = ready(node());
+        // Not the default ports, where the pause would hold up the members of other tests.
+        int port = TestCluster.freePorts(1).remove();
+        ChildProcess voter = ready(node("--mesh-port", "" + port));
+        ChildProcess other = ready(node("--mesh-port", "" + (port + 1)));
+        String[] withOwnDirectory = {"--mesh-port", "" + (port + 2), "--data-dir", "" + folder.resolve("own")};
         at(voter).acquire("orders", "mine");
         assertThat(at(other).count("visits")).isEqualTo(1);
 
         voter.signal("STOP");
-        long pausedNanos = System.nanoTime();
-        while (System.nanoTime() - pausedNanos < LONG_PAUSE.toNanos()) {
-            assertThat(HttpMember.errorCode(at(other).post("free", "acquire", "" + UUID.randomUUID())))
-                    .isEqualTo("unavailable");
-        }
+        // This takes longer than any timeout after which a member gives up on silent ones.
+        assertThat(refusalOf(node(withOwnDirectory))).contains(port + " does not respond");
+        assertThat(HttpMember.errorCode(at(other).post("free", "acquire", "yours")))
+                .isEqualTo("unavailable");
         voter.signal("CONT");
 
         assertKept(voter, 2);
-        assertThat(refusalOf(node("--data-dir", folder.resolve("own").toString())))
-                .contains("node-1 is the only voter");
+        assertThat(refusalOf(node(withOwnDirectory))).contains("node-1 is the only voter");
         stop(voter);
         assertThat(voter.err()).noneMatch(line -> line.contains("leaving while still a voter"));
     }

@@ -40,6 +40,8 @@ final class MemberMesh {
     private static final long CLOSE_TIMEOUT_SECONDS = 3;
     /** How long to redial an unknown peer, because a leaving member briefly looks like one. */
     private static final Duration UNKNOWN_PEER_TIMEOUT = Duration.ofSeconds(6);
+    /** How long the only voter waits for a neighbour that may only be busy. */
+    private static final Duration SILENCE_TIMEOUT = Duration.ofSeconds(30);
 
     private final CarabinerOptions options;
     private final Supplier<SharedSettings> settings;
@@ -152,20 +154,28 @@ final class MemberMesh {
     }
 
     /**
-     * Fails if this member and another one both take themselves for the only voter. Hazelcast would
-     * refuse it too, but by then its journal may name the other voter.
+     * Fails if another member takes itself for the only voter too, or may do so and is paused. Hazelcast
+     * would refuse one that runs, but by then the journal of this member may name the other voter.
      */
     Future<Void> refuseSecondVoter(Vertx vertx) {
         if (!isOnlyVoter()) {
             return Future.succeededFuture();
         }
         Mesh mesh = get();
-        return CallerPromise.call(vertx, mesh.context(), () -> Polls.until(vertx, mesh::hasSearched))
-                .compose(searched -> memberWith(vertx, SharedSettings.ONLY_VOTER))
-                .compose(first -> first.isPresent()
-                        ? Future.failedFuture(
-                                new IllegalStateException(SharedSettings.secondVoter("the member " + first.get())))
-                        : Future.succeededFuture());
+        long sinceNanos = System.nanoTime();
+        BooleanSupplier searched = () -> (mesh.hasSearched() && mesh.silentNeighbour().isEmpty())
+                || System.nanoTime() - sinceNanos > SILENCE_TIMEOUT.toNanos();
+        return CallerPromise.call(vertx, mesh.context(), () -> Polls.until(vertx, searched)
+                .compose(over -> memberWith(vertx, SharedSettings.ONLY_VOTER))
+                .compose(first -> first.map(name -> SharedSettings.secondVoter("the member " + name))
+                        .or(() -> mesh.silentNeighbour().map(MemberMesh::mayBeVoter))
+                        .map(refusal -> Future.<Void>failedFuture(new IllegalStateException(refusal)))
+                        .orElseGet(Future::succeededFuture)));
+    }
+
+    private static String mayBeVoter(Endpoint silent) {
+        return "data.dir: the process at " + silent + " does not respond, and may be the only voter of this cluster"
+                + " (expected: that it is resumed or ended; or, if it is no member, only this member in cluster.join)";
     }
 
     /** Returns the name of a member that the mesh has found with this notice; empty if the mesh is not open. */

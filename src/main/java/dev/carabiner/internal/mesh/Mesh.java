@@ -219,6 +219,11 @@ public final class Mesh implements MeshAccess {
         return seeds.unknownPeer();
     }
 
+    /** Returns a port of this host that was searched for lack of a list, and has not responded or refused. */
+    public Optional<Endpoint> silentNeighbour() {
+        return seeds.silentGuess();
+    }
+
     @Override
     public Optional<String> outdatedMember() {
         return handshakePolicy.outdatedMember();

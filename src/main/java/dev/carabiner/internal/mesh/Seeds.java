@@ -2,6 +2,7 @@ package dev.carabiner.internal.mesh;
 
 import dev.carabiner.internal.base.timing.Backoff;
 import dev.carabiner.internal.mesh.MeshSettings.Seed;
+import io.netty.channel.ConnectTimeoutException;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import java.lang.System.Logger;
@@ -93,6 +94,8 @@ final class Seeds {
         private long nextNanos;
         private String lastError = "no response";
         private boolean hasUnknownPeer;
+        /** Whether a dial is still to show that a listener here speaks, or that there is none. */
+        private boolean silent = true;
 
         SeedState(Seed seed, long nowNanos) {
             this.seed = seed;
@@ -176,6 +179,14 @@ final class Seeds {
                 .findFirst();
     }
 
+    /** Returns a guessed address at which a paused member may listen. */
+    Optional<Endpoint> silentGuess() {
+        return states.stream()
+                .filter(state -> state.seed.guessed() && state.silent)
+                .map(state -> state.seed.address())
+                .findFirst();
+    }
+
     /** Starts the dials that are due. */
     void tick(long nowNanos) {
         for (SeedState state : states) {
@@ -215,6 +226,8 @@ final class Seeds {
                     boolean listens = outcome.failed() && !Mesh.isRefused(outcome.cause());
                     state.dialled |= !state.seed.guessed() || !listens || state.dials >= GUESS_DIAL_LIMIT;
                     state.hasUnknownPeer = outcome.cause() instanceof UnknownPeerException;
+                    state.silent = outcome.cause() instanceof ConnectTimeoutException
+                            || (outcome.cause() instanceof UnknownPeerException unknown && unknown.isSilent());
                     if (outcome.succeeded() && isConnected(state)) {
                         state.backoff.reset();
                         state.allConnected = true;
