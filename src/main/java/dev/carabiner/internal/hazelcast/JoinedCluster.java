@@ -80,7 +80,8 @@ final class JoinedCluster implements AutoCloseable {
         }
     }
 
-    private void stop(String headline, String reason) {
+    /** Takes this member out of the cluster for good. */
+    void stop(String headline, String reason) {
         LOG.log(System.Logger.Level.ERROR, "{0}: {1}", headline, reason);
         stopped.tryComplete(StopReason.needsNewProcess(reason));
         if (!ending.endsHazelcast()) {

@@ -186,17 +186,12 @@ final class MemberLifecycle {
         });
         registers.ifPresent(own -> {
             routes.follow(mesh.get(), hazelcast.getCluster(), manager);
-            setup.ownEntry().watch(this::stop);
+            setup.ownEntry().watch(reason -> joinedCluster.orElseThrow().stop("stopping", reason));
             if (setup.bus().isOn()) {
                 UnknownParticipants.watch(hazelcast.getCluster(), mesh.get(), own::mayRemoveOthers);
             }
         });
         return Future.succeededFuture();
-    }
-
-    private void stop(String reason) {
-        LOG.log(System.Logger.Level.ERROR, "stopping: {0}", reason);
-        stopped.tryComplete(StopReason.needsNewProcess(reason));
     }
 
     private Future<Void> openRemote(RemoteSettings settings) {
