@@ -491,6 +491,11 @@ public final class CarabinerOptions {
             return raft.orElse(join.size() >= 3 ? 3 : 1);
         }
 
+        /** Whether this member is the only voter of its cluster, provided that it has a data directory. */
+        public boolean isOnlyVoter() {
+            return vote && voters() == 1;
+        }
+
         /**
          * Whether only this host can reach the ports for members. Judged by the text: a name is
          * never looked up.

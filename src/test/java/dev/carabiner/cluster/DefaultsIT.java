@@ -110,6 +110,8 @@ final class DefaultsIT {
 
         assertKept(voter, 2);
         assertThat(refusalOf(node(withOwnDirectory))).contains("node-1 is the only voter");
+        ChildProcess drain = kept(ChildProcess.start(folder, Map.of(), "drain", "node-1", "--url", at(other).url()));
+        assertThat(refusalOf(drain)).contains("the only voter cannot be drained");
         stop(voter);
         assertThat(voter.err()).noneMatch(line -> line.contains("leaving while still a voter"));
     }

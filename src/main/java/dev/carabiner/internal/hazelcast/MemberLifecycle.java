@@ -90,7 +90,7 @@ final class MemberLifecycle {
                 .onSuccess(opened -> {
                     directory = opened;
                     newDirectory = opened.filter(own -> !own.resumes()).isPresent();
-                    opened.filter(own -> DataDirectory.isOnlyVoter(setup.options()))
+                    opened.filter(own -> setup.options().cluster().isOnlyVoter())
                             .ifPresent(own -> setup.declareOnlyVoter(own.id()));
                 })
                 .mapEmpty();

@@ -39,6 +39,7 @@ public final class MemberDrain {
     private final Vertx vertx;
     private final SharedRing ring;
     private final String memberId;
+    private final boolean onlyVoter;
     private final Supplier<Future<Void>> leaving;
     private final MessageConsumer<Object> consumer;
 
@@ -46,10 +47,11 @@ public final class MemberDrain {
      * @param leaving makes this member leave; its future completes when other members serve its
      *     shards
      */
-    public MemberDrain(Vertx vertx, SharedRing ring, String memberId, Supplier<Future<Void>> leaving) {
+    public MemberDrain(Vertx vertx, SharedRing ring, String memberId, boolean onlyVoter, Supplier<Future<Void>> leaving) {
         this.vertx = vertx;
         this.ring = ring;
         this.memberId = memberId;
+        this.onlyVoter = onlyVoter;
         this.leaving = leaving;
         this.consumer = vertx.eventBus().consumer(ADDRESS + memberId);
         consumer.handler(request ->
@@ -126,7 +128,7 @@ public final class MemberDrain {
 
     private Future<Void> drainSelf() {
         // Refresh the ring here too: other members may have joined or left a moment ago.
-        return freshRing().otherwise(noResponse -> ring.view()).compose(view -> isLast(view) ? refused() : leave());
+        return freshRing().otherwise(noResponse -> ring.view()).compose(view -> onlyVoter || isLast(view) ? refused() : leave());
     }
 
     private boolean isLast(RingView view) {
@@ -134,11 +136,12 @@ public final class MemberDrain {
                 .noneMatch(other -> !other.id().equals(memberId) && other.state() == MemberState.ACTIVE);
     }
 
-    private static Future<Void> refused() {
+    private Future<Void> refused() {
         return Future.failedFuture(new OperationFailure(
                 ErrorCode.CONFLICT,
-                "the last active member cannot be drained, because no other member could take over"
-                        + " (expected: another active member; to stop the whole cluster, stop its processes)"));
+                (onlyVoter ? "the only voter" : "the last active member")
+                        + " cannot be drained, because no other member could take over"
+                        + " (expected: another member; to stop the whole cluster, stop its processes)"));
     }
 
     private Future<Void> leave() {

@@ -111,11 +111,6 @@ public final class DataDirectory implements DirectoryAccess {
         }
     }
 
-    /** Whether a member with these settings and a directory is the only voter of its cluster. */
-    public static boolean isOnlyVoter(CarabinerOptions options) {
-        return options.cluster().voters() == 1 && options.cluster().vote();
-    }
-
     private static Optional<String> refusalWithOneVoter(JournalContent found, CarabinerOptions options) {
         if (!options.cluster().vote()) {
             // It would resume its seat, which is a majority, and serve beside the only voter.
