@@ -82,8 +82,9 @@ public final class Carabiner {
     /**
      * Builds a clustered Vert.x and joins the cluster with it. Completes when the member is in the
      * ring and serves requests; with {@code cluster.raft: 3} that takes three members. Fails, and
-     * leaves nothing running, if a port that the options name is taken, if the member's name is
-     * taken, or if its cluster-wide settings differ from those of the other members.
+     * leaves nothing running, if the options have neither a {@code data.dir} nor the voters in
+     * {@code cluster.join}, if a port that they name is taken, if the member's name is taken, or
+     * if its cluster-wide settings differ from those of the other members.
      *
      * @param vertxOptions of the Vert.x to build; the host and port of its event bus come from
      *     {@code options}

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The Hazelcast configuration that an application wrote for the cluster manager of Vert.x. It is
  * found where that manager finds it, so that an application can change its cluster manager and
- * nothing else. If it were ignored, each host would become a cluster of its own, and each would
- * grant the same locks.
+ * nothing else. If it were ignored, each host would become a cluster of its own, with its own
+ * event bus and maps.
  *
  * @param url where the configuration was found
  */

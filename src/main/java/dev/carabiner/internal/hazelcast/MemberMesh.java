@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
 /**
  * The mesh of this member. It opens before Hazelcast starts, finds the other members, and tells
  * Hazelcast where they are. Where the application has configured Hazelcast, the mesh opens
- * after it, and finds only the members in {@code cluster.join}.
+ * after it, and learns no address from it.
  */
 final class MemberMesh {
     /** The attribute in which a member of Hazelcast has the address of its mesh. */
