@@ -36,7 +36,7 @@ final class Deployment implements AutoCloseable {
 
     /** Starts no process yet. */
     Deployment(PodMode mode, Path directory) {
-        LiveSettings settings = new LiveSettings(0, Duration.ZERO, 3, 3, 0, 0, true, false, true, List.of(), directory);
+        LiveSettings settings = new LiveSettings(0, Duration.ZERO, 3, 3, 0, 0, true, false, List.of(), directory);
         this.network = Namespaces.make(settings.members());
         try {
             this.cluster = LiveCluster.of(settings, Path.of("target", "carabiner.jar"), network);

@@ -42,22 +42,6 @@ record LiveSettings(
         }
     }
 
-    /** As {@link Deployment} calls it. Members always have directories. */
-    LiveSettings(
-            long seed,
-            Duration duration,
-            int members,
-            int raft,
-            int clients,
-            int requestsPerSecond,
-            boolean namespaces,
-            boolean tls,
-            boolean unusedDirectories,
-            List<Fault> faults,
-            Path directory) {
-        this(seed, duration, members, raft, clients, requestsPerSecond, namespaces, tls, faults, directory);
-    }
-
     /** Reads the settings from the system properties {@code carabiner.live.*}. */
     static LiveSettings ofProperties() {
         String names = System.getProperty("carabiner.live.faults", "");
