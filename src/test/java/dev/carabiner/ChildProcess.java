@@ -77,8 +77,11 @@ public final class ChildProcess implements AutoCloseable {
     /** Starts any command as it is, and keeps its output in the directory. */
     public static ChildProcess start(Path directory, ProcessBuilder command) {
         // The nodes of a test share their default directories, and no other node does.
-        command.environment().merge("XDG_STATE_HOME", directory.resolve("state").toString(), (own, ofTest) ->
-                own.equals(System.getenv("XDG_STATE_HOME")) ? ofTest : own);
+        command.environment()
+                .merge(
+                        "XDG_STATE_HOME",
+                        directory.resolve("state").toString(),
+                        (own, ofTest) -> own.equals(System.getenv("XDG_STATE_HOME")) ? ofTest : own);
         try {
             Path out = Files.createTempFile(directory, "child", ".out");
             Path err = Files.createTempFile(directory, "child", ".err");

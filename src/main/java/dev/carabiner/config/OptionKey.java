@@ -73,11 +73,7 @@ enum OptionKey {
                     + " three or more members; otherwise 1, which only a node or embedded member on loopback may leave unwritten",
             "each change takes one round trip to a quorum"),
     CLUSTER_VOTE(
-            "cluster.vote",
-            "true",
-            "true, false",
-            "whether this member may be a voter, if it has a `data.dir`",
-            ""),
+            "cluster.vote", "true", "true, false", "whether this member may be a voter, if it has a `data.dir`", ""),
     CLUSTER_FORM(
             "cluster.form",
             "false",

@@ -11,7 +11,8 @@ public final class ChangedLine {
                 .withClusterManager(new CarabinerClusterManager())
                 .buildClustered()
                 .onComplete(start -> {
-                    System.out.println(start.succeeded() ? "started" : start.cause().getMessage());
+                    System.out.println(
+                            start.succeeded() ? "started" : start.cause().getMessage());
                     Runtime.getRuntime().halt(0);
                 });
     }

@@ -73,11 +73,13 @@ final class DefaultsIT {
         first.awaitExit(TestJvm.TIMEOUT);
         ChildProcess second = ready(node("--mesh-port", "0"));
         assertKept(second, 2);
-        assertThat(second.err()).anyMatch(line -> line.contains("data.dir: " + folders().resolve("1")));
+        assertThat(second.err())
+                .anyMatch(line -> line.contains("data.dir: " + folders().resolve("1")));
         stop(second);
         assertThat(refusalOf(node("--name", "other"))).contains("was written with name node-1");
         Path noVote = Files.writeString(folder.resolve("no-vote.yaml"), "cluster: {vote: false}");
-        assertThat(refusalOf(node("--config", "" + noVote, "--data-dir", "" + folders().resolve("1"))))
+        assertThat(refusalOf(node(
+                        "--config", "" + noVote, "--data-dir", "" + folders().resolve("1"))))
                 .contains("has the state of a voter, but cluster.vote is false");
 
         List<ChildProcess> three = List.of(node("--raft", "3"), node("--raft", "3"), node("--raft", "3"));
@@ -110,7 +112,8 @@ final class DefaultsIT {
 
         assertKept(voter, 2);
         assertThat(refusalOf(node(withOwnDirectory))).contains("node-1 is the only voter");
-        ChildProcess drain = kept(ChildProcess.start(folder, Map.of(), "drain", "node-1", "--url", at(other).url()));
+        ChildProcess drain = kept(ChildProcess.start(
+                folder, Map.of(), "drain", "node-1", "--url", at(other).url()));
         assertThat(refusalOf(drain)).contains("the only voter cannot be drained");
         stop(voter);
         assertThat(voter.err()).noneMatch(line -> line.contains("leaving while still a voter"));
@@ -187,8 +190,10 @@ final class DefaultsIT {
     }
 
     private static String refusalOf(ChildProcess node) {
-        TestCluster.awaitUntil("a start or its refusal", TestJvm.TIMEOUT, () -> !node.isAlive()
-                || node.out().stream().anyMatch(line -> line.startsWith("carabiner ready ")));
+        TestCluster.awaitUntil(
+                "a start or its refusal",
+                TestJvm.TIMEOUT,
+                () -> !node.isAlive() || node.out().stream().anyMatch(line -> line.startsWith("carabiner ready ")));
         assertThat(node.isAlive()).as("has started").isFalse();
         assertThat(node.process().exitValue()).isNotZero();
         return node.err().get(node.err().size() - 1);

@@ -174,10 +174,14 @@ final class EmbeddedDataDirIT {
         builder.environment().keySet().removeIf(name -> name.startsWith("CARABINER_"));
         builder.environment()
                 .putAll(Map.of(
-                        "CARABINER_DATA_DIR", directory(0),
-                        "CARABINER_CLUSTER_RAFT", "1",
-                        "CARABINER_CLUSTER_MESH_PORT", ports.get(1).toString(),
-                        "CARABINER_LOCKS_TTL_DEFAULT", "10m"));
+                        "CARABINER_DATA_DIR",
+                        directory(0),
+                        "CARABINER_CLUSTER_RAFT",
+                        "1",
+                        "CARABINER_CLUSTER_MESH_PORT",
+                        ports.get(1).toString(),
+                        "CARABINER_LOCKS_TTL_DEFAULT",
+                        "10m"));
         Process application = builder.start();
         try {
             assertThat(application.waitFor(3, TimeUnit.MINUTES)).isTrue();

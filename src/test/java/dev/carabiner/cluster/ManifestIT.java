@@ -177,8 +177,8 @@ final class ManifestIT {
                 """.formatted(UUID.randomUUID()));
         List<String> words = TestJvm.java(TestJvm.programAndTests());
         words.addAll(List.of("-Dvertx.hazelcast.config=" + hazelcast, Application.class.getName()));
-        ProcessBuilder command =
-                ChildProcess.command(Map.of("JAVA_TOOL_OPTIONS", pods.resolverFlags())).command(words);
+        ProcessBuilder command = ChildProcess.command(Map.of("JAVA_TOOL_OPTIONS", pods.resolverFlags()))
+                .command(words);
         Manifest sample = Manifest.sample(APPLICATION);
         sample.environment("127.0.0.1", "shop")
                 .forEach((name, value) -> command.environment().put(name, sample.mounted(value, operator, folder)));

@@ -198,8 +198,9 @@ final class StoredClusterIT {
         for (String lock : LOCKS) {
             StoredState.leases(member, lock).forEach(lease -> found.add(lock + " " + lease));
         }
-        List<Long> tokens =
-                found.stream().map(lease -> Long.valueOf(lease.split(" ", -1)[3])).toList();
+        List<Long> tokens = found.stream()
+                .map(lease -> Long.valueOf(lease.split(" ", -1)[3]))
+                .toList();
         for (String counter : COUNTERS) {
             found.add(counter + " " + StoredState.counter(member, counter));
         }

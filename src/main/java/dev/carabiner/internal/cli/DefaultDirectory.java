@@ -75,8 +75,9 @@ final class DefaultDirectory implements AutoCloseable {
         int defaultPort = CarabinerOptions.defaults().cluster().meshPort().number();
         return cluster.join().size() < cluster.voters()
                 || cluster.join().stream()
-                        .anyMatch(entry -> cluster.meshPort().mayTake(entry.port().orElse(defaultPort))
-                                && isSameHost(entry.host(), cluster.host()));
+                        .anyMatch(
+                                entry -> cluster.meshPort().mayTake(entry.port().orElse(defaultPort))
+                                        && isSameHost(entry.host(), cluster.host()));
     }
 
     private static boolean isSameHost(String listed, String own) {
@@ -92,7 +93,8 @@ final class DefaultDirectory implements AutoCloseable {
                 .map(Path::of)
                 .orElseGet(() -> Path.of(variable("HOME").orElse(System.getProperty("user.home")), ".local", "state"));
         if (!state.isAbsolute()) {
-            throw refusal("a directory, or an absolute path in XDG_STATE_HOME or HOME; the default would be in " + state);
+            throw refusal(
+                    "a directory, or an absolute path in XDG_STATE_HOME or HOME; the default would be in " + state);
         }
         return state.resolve("carabiner");
     }
@@ -111,9 +113,10 @@ final class DefaultDirectory implements AutoCloseable {
     private void refuseFewerVoters(Path folders) throws IOException {
         for (int number = VOTER_LIMIT; number > options.cluster().voters(); number--) {
             if (DataDirectory.read(folder(folders, number)).generation().isPresent()) {
-                throw new InvalidOptionException("cluster.raft: " + options.cluster().voters() + ", but " + folders
-                        + " has the state of more voters (expected: --raft " + (number | 1)
-                        + "; to forget all leases and counters instead, stop the nodes and delete that folder)");
+                throw new InvalidOptionException(
+                        "cluster.raft: " + options.cluster().voters() + ", but " + folders
+                                + " has the state of more voters (expected: --raft " + (number | 1)
+                                + "; to forget all leases and counters instead, stop the nodes and delete that folder)");
             }
         }
     }
@@ -134,15 +137,18 @@ final class DefaultDirectory implements AutoCloseable {
             }
         }
         if (named.isPresent()) {
-            throw new InvalidOptionException("name: " + options.name().orElseThrow()
-                    + " (expected: another name, because that node runs with " + folder(folders, named.getAsInt()) + ")");
+            throw new InvalidOptionException(
+                    "name: " + options.name().orElseThrow() + " (expected: another name, because that node runs with "
+                            + folder(folders, named.getAsInt()) + ")");
         }
         LOG.log(Level.INFO, "data.dir: other nodes use the folders in {0}, so this one does not vote", folders);
         return options.with("cluster.vote", "false");
     }
 
     private OptionalInt folderWithOwnName(Path folders) throws IOException {
-        for (int number = 1; options.name().isPresent() && number <= options.cluster().voters(); number++) {
+        for (int number = 1;
+                options.name().isPresent() && number <= options.cluster().voters();
+                number++) {
             if (nameIn(folder(folders, number)).equals(options.name())) {
                 return OptionalInt.of(number);
             }

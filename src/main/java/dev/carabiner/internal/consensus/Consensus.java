@@ -557,7 +557,8 @@ public final class Consensus {
         @Override
         public QuorumLossPolicy.View view(long now) {
             Optional<Packet.Start> copy = storage.copy().filter(stored -> generations.isPresent(stored.generation()));
-            return new QuorumLossPolicy.View(generation().orElseThrow(), copy, seat, enteredNanos, leaderSeenNanos, now);
+            return new QuorumLossPolicy.View(
+                    generation().orElseThrow(), copy, seat, enteredNanos, leaderSeenNanos, now);
         }
 
         @Override

@@ -82,7 +82,11 @@ final class MemberMesh {
         }
         MeshSettings own = new MeshSettings(
                 address -> {
-                    Hello hello = Hello.of(clusterName, nameAt(address), memberId, settings.get().values());
+                    Hello hello = Hello.of(
+                            clusterName,
+                            nameAt(address),
+                            memberId,
+                            settings.get().values());
                     Hello marked = isOnlyVoter() ? hello.withNotice(SharedSettings.ONLY_VOTER, "") : hello;
                     return directory.map(kept -> kept.introduce(marked)).orElse(marked);
                 },
@@ -163,8 +167,9 @@ final class MemberMesh {
         }
         Mesh mesh = get();
         long sinceNanos = System.nanoTime();
-        BooleanSupplier searched = () -> (mesh.hasSearched() && mesh.silentNeighbour().isEmpty())
-                || System.nanoTime() - sinceNanos > SILENCE_TIMEOUT.toNanos();
+        BooleanSupplier searched =
+                () -> (mesh.hasSearched() && mesh.silentNeighbour().isEmpty())
+                        || System.nanoTime() - sinceNanos > SILENCE_TIMEOUT.toNanos();
         return CallerPromise.call(vertx, mesh.context(), () -> Polls.until(vertx, searched)
                 .compose(over -> memberWith(vertx, SharedSettings.ONLY_VOTER))
                 .compose(first -> first.map(name -> SharedSettings.secondVoter("the member " + name))
@@ -184,7 +189,8 @@ final class MemberMesh {
                         vertx,
                         mesh.context(),
                         () -> Future.succeededFuture(mesh.discoveredMembers().stream()
-                                .filter(other -> other.notices().orElse(Map.of()).containsKey(notice))
+                                .filter(other ->
+                                        other.notices().orElse(Map.of()).containsKey(notice))
                                 .map(DiscoveredMember::name)
                                 .findFirst())))
                 .orElseGet(() -> Future.succeededFuture(Optional.empty()));

@@ -63,11 +63,11 @@ record OwnEntry(CarabinerOptions options, Mesh mesh, String memberId) {
     }
 
     private Future<Void> after(Vertx vertx, BooleanSupplier searched, boolean refusedIfListed, String refusal) {
-        return CallerPromise.call(vertx, mesh.context(), () -> Polls.until(
-                        vertx, () -> isListed() || searched.getAsBoolean())
-                .compose(known -> isListed() == refusedIfListed
-                        ? Future.failedFuture(new InvalidOptionException(refusal))
-                        : Future.succeededFuture()));
+        return CallerPromise.call(
+                vertx, mesh.context(), () -> Polls.until(vertx, () -> isListed() || searched.getAsBoolean())
+                        .compose(known -> isListed() == refusedIfListed
+                                ? Future.failedFuture(new InvalidOptionException(refusal))
+                                : Future.succeededFuture()));
     }
 
     private boolean mustNotBeListed() {

@@ -271,7 +271,8 @@ public final class MemberService {
                     cluster.mesh(),
                     cluster.registers()::distances);
             return shutdown.deploy(locks).compose(locksHere -> {
-                MemberDrain drain = new MemberDrain(vertx, ring, memberId, options.cluster().isOnlyVoter(), this::drainSelf);
+                MemberDrain drain =
+                        new MemberDrain(vertx, ring, memberId, options.cluster().isOnlyVoter(), this::drainSelf);
                 MemberLeave leave =
                         new MemberLeave(vertx, cluster, membership, locks, List.of(locksHere, membershipHere));
                 ring.onChange(leave::ringChanged);

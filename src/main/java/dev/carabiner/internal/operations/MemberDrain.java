@@ -47,7 +47,8 @@ public final class MemberDrain {
      * @param leaving makes this member leave; its future completes when other members serve its
      *     shards
      */
-    public MemberDrain(Vertx vertx, SharedRing ring, String memberId, boolean onlyVoter, Supplier<Future<Void>> leaving) {
+    public MemberDrain(
+            Vertx vertx, SharedRing ring, String memberId, boolean onlyVoter, Supplier<Future<Void>> leaving) {
         this.vertx = vertx;
         this.ring = ring;
         this.memberId = memberId;
@@ -128,7 +129,9 @@ public final class MemberDrain {
 
     private Future<Void> drainSelf() {
         // Refresh the ring here too: other members may have joined or left a moment ago.
-        return freshRing().otherwise(noResponse -> ring.view()).compose(view -> onlyVoter || isLast(view) ? refused() : leave());
+        return freshRing()
+                .otherwise(noResponse -> ring.view())
+                .compose(view -> onlyVoter || isLast(view) ? refused() : leave());
     }
 
     private boolean isLast(RingView view) {

@@ -26,7 +26,8 @@ final class DistantJoinIT {
         try (PlainMembers members = new PlainMembers(3, Map.of())) {
             Vertx first = members.start();
             assertThat(count(first)).isEqualTo(1);
-            String relay = "127.0.0.1:" + relayTo(vertx, ClusterMember.of(first).mesh().address().port());
+            String relay = "127.0.0.1:"
+                    + relayTo(vertx, ClusterMember.of(first).mesh().address().port());
 
             assertThatThrownBy(() -> members.start(Map.of("cluster.join", relay, "data.dir", TestDirectories.create())))
                     .hasMessageContaining("is the only voter, with another directory");

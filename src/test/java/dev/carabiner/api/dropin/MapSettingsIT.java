@@ -96,7 +96,9 @@ final class MapSettingsIT {
     void node_thatMayVote_isRefusedBesideAVoterWithSettings() throws InterruptedException {
         Map<String, String> first = new HashMap<>(voter());
         Map<String, String> second = new HashMap<>(member(
-                TestCluster.freePorts(1).remove(), "data.dir", directory.resolve("node").toString()));
+                TestCluster.freePorts(1).remove(),
+                "data.dir",
+                directory.resolve("node").toString()));
         List.of(first, second).forEach(member -> member.put("cluster.raft", "3"));
         CarabinerClusterManager application = withSettings(first);
         applications.start(application);

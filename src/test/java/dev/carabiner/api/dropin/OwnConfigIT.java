@@ -98,9 +98,10 @@ final class OwnConfigIT {
     void remoteMembers_serveTheLocks(Way way) throws Exception {
         try (ThreeMembers node = ThreeMembers.start(1, 0, Map.of());
                 HazelcastApplications applications = new HazelcastApplications()) {
-            Map<String, String> settings = Map.of("remote.members", node.member(0).http(), "data.dir", "");
-            CarabinerClusterManager first =
-                    applications.manager(0, Map.of("remote.members", node.member(0).http()));
+            Map<String, String> settings =
+                    Map.of("remote.members", node.member(0).http(), "data.dir", "");
+            CarabinerClusterManager first = applications.manager(
+                    0, Map.of("remote.members", node.member(0).http()));
             Vertx other = applications.start(first);
 
             try (ChildProcess second = ConfiguredApplication.start(folder, way, config(applications, 1), settings)) {

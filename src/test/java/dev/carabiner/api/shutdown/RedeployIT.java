@@ -33,11 +33,16 @@ final class RedeployIT {
     void member_afterItsClose_leavesNothingInTheJdk() throws Exception {
         String port = TestCluster.freePorts(1).remove().toString();
         Map<String, String> environment = Map.of(
-                "CARABINER_CLUSTER_NAME", "test-" + UUID.randomUUID(),
-                "CARABINER_CLUSTER_JOIN", "127.0.0.1:" + port,
-                "CARABINER_CLUSTER_MESH_PORT", port,
-                "CARABINER_CLUSTER_PORT", "0",
-                "CARABINER_HTTP_PORT", "0");
+                "CARABINER_CLUSTER_NAME",
+                "test-" + UUID.randomUUID(),
+                "CARABINER_CLUSTER_JOIN",
+                "127.0.0.1:" + port,
+                "CARABINER_CLUSTER_MESH_PORT",
+                port,
+                "CARABINER_CLUSTER_PORT",
+                "0",
+                "CARABINER_HTTP_PORT",
+                "0");
         assertCollected(
                 environment,
                 "member",

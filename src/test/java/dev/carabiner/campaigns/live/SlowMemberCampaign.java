@@ -130,8 +130,8 @@ final class SlowMemberCampaign {
         assumeTrue(caseName.matches(CASES), caseName + " is not among carabiner.slow.cases");
         name = caseName;
         Path logs = Files.createDirectories(FOLDER.resolve(name));
-        cluster = LiveCluster.of(
-                new LiveSettings(0, Duration.ZERO, 3, 3, 0, 0, namespaces, false, List.of(), logs), JAR);
+        cluster =
+                LiveCluster.of(new LiveSettings(0, Duration.ZERO, 3, 3, 0, 0, namespaces, false, List.of(), logs), JAR);
         members = cluster.members();
         return cluster;
     }

@@ -29,7 +29,8 @@ final class VoterInMemoryIT {
                     vertx, mesh.get(), new MemberRegisters.Self("id", "old", Optional.empty()), true, old));
             TestCluster.awaitUntil("a group", () -> registers.status().group().isPresent());
 
-            assertThatThrownBy(() -> await(Carabiner.open(new VertxOptions(), settings.nextMember(Map.of("name", "new")))))
+            assertThatThrownBy(
+                            () -> await(Carabiner.open(new VertxOptions(), settings.nextMember(Map.of("name", "new")))))
                     .hasMessageContaining("the voter old has no data.dir")
                     .hasMessageContaining("Voters in memory");
             await(registers.close());

@@ -59,17 +59,8 @@ final class LockListingTest {
         for (int shard = 0; shard < SHARDS; shard++) {
             registers.add(new ScriptedRegister(time));
         }
-        LockSettings settings =
-                new LockSettings(
-                        SHARDS,
-                        true,
-                        false,
-                        Duration.ZERO,
-                        Duration.ZERO,
-                        LockLimits.DEFAULT,
-                        1_000,
-                        Long.MAX_VALUE,
-                        0);
+        LockSettings settings = new LockSettings(
+                SHARDS, true, false, Duration.ZERO, Duration.ZERO, LockLimits.DEFAULT, 1_000, Long.MAX_VALUE, 0);
         return new LockMember(
                 new LockPorts(
                         "m1",

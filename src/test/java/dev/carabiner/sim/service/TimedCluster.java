@@ -61,17 +61,8 @@ final class TimedCluster {
     TimedCluster(long seed, int shards, boolean durable, int listed, LockLimits limits) {
         this.members = new SimMembers(seed, Duration.ZERO);
         this.scheduler = members.scheduler();
-        this.settings =
-                new LockSettings(
-                        shards,
-                        true,
-                        durable,
-                        Duration.ofSeconds(1),
-                        Duration.ZERO,
-                        limits,
-                        100_000,
-                        Long.MAX_VALUE,
-                        0);
+        this.settings = new LockSettings(
+                shards, true, durable, Duration.ofSeconds(1), Duration.ZERO, limits, 100_000, Long.MAX_VALUE, 0);
         this.bus = SimBus.onConnections(members.network());
         bus.tap((from, to, message) -> {
             scheduler.detail(() -> from + " -> " + to + " " + MemberMessageCodec.decode(message));

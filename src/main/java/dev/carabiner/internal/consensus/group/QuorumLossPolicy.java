@@ -102,7 +102,8 @@ public final class QuorumLossPolicy {
     private Stream<String> awaited(Generation present) {
         return present.members()
                 .filter(id -> VoterIds.isDurable(id) && !id.equals(self))
-                .filter(id -> !others.isGone(present, id) || others.loneSurvivor().equals(Optional.of(id)));
+                .filter(id ->
+                        !others.isGone(present, id) || others.loneSurvivor().equals(Optional.of(id)));
     }
 
     /**

@@ -95,7 +95,8 @@ public final class DataDirectory implements DirectoryAccess {
             try {
                 JournalContent found = read(path);
                 found.refusal(options.name(), settings)
-                        .or(() -> options.cluster().voters() > 1 ? Optional.empty() : refusalWithOneVoter(found, options))
+                        .or(() ->
+                                options.cluster().voters() > 1 ? Optional.empty() : refusalWithOneVoter(found, options))
                         .ifPresent(reason -> {
                             throw refusal(path, reason);
                         });

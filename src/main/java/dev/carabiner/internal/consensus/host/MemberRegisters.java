@@ -103,7 +103,9 @@ public final class MemberRegisters implements LiveMembers, CounterTable {
      */
     public Future<Void> refuseVoterInMemory() {
         return call(() -> Polls.until(
-                        vertx, () -> host.hearsAllVoters() || mesh.ticker().nanoTime() - openedNanos > ANNOUNCEMENT_TIMEOUT.toNanos())
+                        vertx,
+                        () -> host.hearsAllVoters()
+                                || mesh.ticker().nanoTime() - openedNanos > ANNOUNCEMENT_TIMEOUT.toNanos())
                 .compose(heard -> host.voterInMemory()
                         .map(voter -> Future.<Void>failedFuture(new IllegalStateException("the voter " + voter
                                 + " has no data.dir (expected: a directory on each voter before this member joins)"

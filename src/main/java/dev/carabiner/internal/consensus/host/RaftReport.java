@@ -139,7 +139,8 @@ final class RaftReport {
         List<String> starved = status.starved().stream().map(names).sorted().toList();
         State state = state();
         int present = status.present().size();
-        int survives = state == State.WHOLE || state == State.DEGRADED ? Math.max(0, present - generation.majority()) : 0;
+        int survives =
+                state == State.WHOLE || state == State.DEGRADED ? Math.max(0, present - generation.majority()) : 0;
         return new RaftStatus(
                 state,
                 present,

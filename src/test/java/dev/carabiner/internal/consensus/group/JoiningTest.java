@@ -63,8 +63,7 @@ class JoiningTest {
     /** Members that all know one address only would not find each other. */
     @Test
     void member_thatHearsOfOthers_connectsToThem() {
-        joining(new VoterPlan(3))
-                .receive("b", new Packet.Fresh(true, 0, List.of("a", "c"), "", 0), Optional.empty());
+        joining(new VoterPlan(3)).receive("b", new Packet.Fresh(true, 0, List.of("a", "c"), "", 0), Optional.empty());
 
         assertThat(met).containsExactly("c");
     }

@@ -32,7 +32,10 @@ final class FileDiskTest {
         Platform.assumePosix("deleting open files");
         directory = Files.createDirectory(folder.resolve("data"));
         journal = directory.resolve("journal");
-        disk = new FileDisk(directory, DirectoryLock.take(directory, DirectoryLock.OF_MEMBER).orElseThrow(), Runnable::run);
+        disk = new FileDisk(
+                directory,
+                DirectoryLock.take(directory, DirectoryLock.OF_MEMBER).orElseThrow(),
+                Runnable::run);
         TestCluster.await(disk.create("new"));
         append("first");
         TestCluster.await(disk.rename("new", "journal"));
