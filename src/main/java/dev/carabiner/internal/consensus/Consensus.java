@@ -524,7 +524,7 @@ public final class Consensus {
 
     /**
      * Completes when this member is not needed any more: a generation without it has committed, a
-     * quorum stays beside its seat, or no other member needs the registers.
+     * quorum stays beside its seat, it is the only voter, or no other member needs the registers.
      */
     public Future<Void> leave() {
         Future<Void> released = departure.begin();

@@ -45,8 +45,8 @@
  *   <li>Each generation starts with exactly the registers in which the one before was sealed.
  *   <li>A sealed generation changes nothing any more.
  *   <li>Two groups never serve at the same time, if the addresses of all members that may form a
- *       group are known. Forming needs enough fresh members that the rest
- *       cannot hold a quorum of another group. Members without these addresses wait for an operator
+ *       group are known. Forming needs enough fresh members that the rest cannot hold a quorum of
+ *       another group. Members without these addresses wait for an operator
  *       ({@code PeerConnections.mayForm}).
  *   <li>A group dissolves only for a group that has committed after they met ({@code RivalCheck}).
  *   <li>Once all members run and are connected, a group serves, or all name one voter for

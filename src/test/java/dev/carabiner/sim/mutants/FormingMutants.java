@@ -60,10 +60,6 @@ final class FormingMutants {
                     "A firewall refuses too.",
                     edit("MeshPeers", "(id), Evidence.REPLACED", "(id), Evidence.REFUSED")),
             Mutant.of(
-                    "silence counts as a refusal",
-                    "A silent member may be running.",
-                    edit("FailureDetector", "Mesh.isRefused(outcome.cause())", "true")),
-            Mutant.of(
                     "the search ends before each seed is dialled",
                     "A running member may be at any seed.",
                     edit("Seeds", "state.dialled && isConnected(state)", "isConnected(state)")),

@@ -65,6 +65,11 @@ final class GroupMutants {
                     failing("SeedsTest#hasSearched_duringAHandshake_isFalse"),
                     edit("Seeds", "&& handshakes == 0", "")),
             Mutant.of(
+                    "silence counts as a refusal",
+                    "A silent member may be running.",
+                    failing("FailureDetectorTest#hasEnded_ofASilentMember_isFalse"),
+                    edit("FailureDetector", "Mesh.isRefused(outcome.cause())", "true")),
+            Mutant.of(
                     "a voter skips an entry that it cannot apply",
                     "Its registers would differ from those of the others.",
                     failing("GroupChangeTest#voter_thatCannotApplyAnEntry_getsTheRegistersAnew"),

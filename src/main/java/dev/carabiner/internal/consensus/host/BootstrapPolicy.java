@@ -55,8 +55,8 @@ final class BootstrapPolicy {
 
     /**
      * Returns what shows that a member has ended. A firewall can refuse connections to a running
-     * member. That is harmless only if forming needs so many members that no group
-     * can form beside a working one.
+     * member. That is harmless only if forming needs so many members that no group can form
+     * beside a working one.
      */
     FailureDetector.Evidence evidenceOfEnd() {
         return founderCount() == 0 ? FailureDetector.Evidence.REPLACED : FailureDetector.Evidence.REFUSED;
