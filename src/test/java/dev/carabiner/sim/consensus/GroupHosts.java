@@ -167,6 +167,8 @@ final class GroupHosts {
         long wroteNanos = -1;
 
         private final SimHost node;
+        /** Whether its consensus runs. The journal is opened before. */
+        private boolean begun;
 
         private Member(String process, int host) {
             this.host = host;
@@ -186,6 +188,7 @@ final class GroupHosts {
                     context, context, random, logLimits, history, CLOCK_FLOORS, () -> timeout));
             node.mesh().tap((from, to, message) -> onSent(Objects.requireNonNull(byProcess.get(to)), message));
             started.onSuccess(opened -> {
+                begun = true;
                 living.add(this);
                 work();
             });
@@ -221,7 +224,7 @@ final class GroupHosts {
         }
 
         String group() {
-            return consensus().generation().map(Generation::group).orElse("");
+            return begun ? consensus().generation().map(Generation::group).orElse("") : "";
         }
 
         boolean isCutOff() {

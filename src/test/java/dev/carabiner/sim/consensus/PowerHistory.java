@@ -40,6 +40,7 @@ import java.util.TreeMap;
  *   <li><b>SeatVacant</b>, on demand: see {@link VacancyCheck}.
  *   <li><b>FalseFork</b>: no member reports a fork unless a majority was restored.
  *   <li><b>SlowStop</b>: the only voter waits for no other member when it stops.
+ *   <li><b>NoBugs</b>: a voter fails only if the simulation makes it fail.
  * </ul>
  *
  * <p>A restore breaks the first three by its nature, so they rest from {@link #forks} to {@link #converges}.

@@ -16,6 +16,7 @@ import dev.carabiner.sim.SimNetwork;
 import dev.carabiner.sim.SimScheduler;
 import dev.carabiner.sim.consensus.GroupSimulation.Setup;
 import io.vertx.core.Future;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -238,6 +239,9 @@ final class PowerHosts {
         public void failed(Throwable cause) {
             scheduler.note(voter + " cannot keep its state: " + cause);
             history.reach("failed disks and applies");
+            if (!(cause instanceof IOException || cause instanceof OutOfMemoryError)) {
+                history.violate("NoBugs", voter + " has failed: " + cause);
+            }
         }
 
         private void begin() {

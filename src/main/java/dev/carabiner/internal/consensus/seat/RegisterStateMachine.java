@@ -122,6 +122,11 @@ final class RegisterStateMachine implements StateMachine {
         listener.accept(Event.SEALED);
     }
 
+    /** Whether it was sealed or has failed, and so applies no further entry. */
+    boolean hasStopped() {
+        return seal.isPresent() || failure.isPresent();
+    }
+
     /** Returns the index of the entry that sealed the generation; 0 before that. */
     long sealIndex() {
         return sealIndex;

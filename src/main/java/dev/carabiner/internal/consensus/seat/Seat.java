@@ -434,7 +434,9 @@ public final class Seat {
             done.accept(new OperationResult.Refused(OperationResult.Reason.NO_LEADER));
             return;
         }
-        if (sealing) {
+        // A single voter applies at once, but acts on a seal or a failure only after a sync. Nothing
+        // else bounds its log meanwhile.
+        if (sealing || stateMachine.hasStopped()) {
             done.accept(new OperationResult.Refused(OperationResult.Reason.SEALED));
             return;
         }

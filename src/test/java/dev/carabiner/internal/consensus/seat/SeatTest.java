@@ -40,6 +40,10 @@ class SeatTest {
     private final Seat seat = seat(GENERATION, false);
 
     private Seat seat(Generation generation, boolean parked) {
+        return seat(generation, parked, LogLimits.DEFAULT);
+    }
+
+    private Seat seat(Generation generation, boolean parked, LogLimits logLimits) {
         ConsensusListener listener = new ConsensusListener() {
             @Override
             public void onApplied(String member, Version at, Operation operation, OperationResult answer) {
@@ -85,7 +89,7 @@ class SeatTest {
         return new Seat(
                 new SeatState(new Packet.Start(generation, "", new Registers())),
                 "a",
-                new ConsensusEnvironment(time, time, new Random(1), LogLimits.DEFAULT, listener),
+                new ConsensusEnvironment(time, time, new Random(1), logLimits, listener),
                 parked,
                 callbacks);
     }
@@ -450,5 +454,18 @@ class SeatTest {
                 .isEqualTo(new OperationResult.Refused(OperationResult.Reason.NO_LEADER));
         assertThat(propose(parked, new Operation.Seal(List.of("a", "b", "c"), "a")))
                 .isInstanceOf(OperationResult.Applied.class);
+    }
+
+    @Test
+    void onlyVoter_whoseLogHasSealedItself_appendsNothingMore() {
+        Seat only = seat(new Generation("0/g", 1, List.of("a")), false, new LogLimits(10, 1 << 20, 100));
+        only.start("a");
+        time.pass(Duration.ofSeconds(1));
+
+        IntStream.range(0, 30).forEach(i -> propose(only, new Operation.Read("r")));
+
+        assertThat(applied).hasSize(20);
+        assertThat(propose(only, new Operation.Read("r")))
+                .isEqualTo(new OperationResult.Refused(OperationResult.Reason.SEALED));
     }
 }
