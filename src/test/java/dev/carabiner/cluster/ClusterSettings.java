@@ -51,7 +51,7 @@ public final class ClusterSettings {
                 "cluster.port", Integer.toString(TestCluster.freePorts(1).remove()));
         all.putIfAbsent("cluster.meshPort", Integer.toString(nextPort()));
         all.putAll(overriding);
-        boolean isListed = all.get("cluster.join").equals("127.0.0.1:" + all.get("cluster.meshPort"));
+        boolean isListed = ("127.0.0.1:" + all.get("cluster.meshPort")).equals(all.get("cluster.join"));
         if (!all.containsKey("remote.members") && (isListed || !hasOneVoter())) {
             all.computeIfAbsent("data.dir", none -> TestDirectories.create());
         }

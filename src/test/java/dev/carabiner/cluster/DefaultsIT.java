@@ -66,11 +66,11 @@ final class DefaultsIT {
     @Test
     void node_restartedAtOtherPortsAndGrownToThree_keepsItsLeaseAndCount() throws Exception {
         ChildProcess first = ready(node());
-        at(first).acquire("orders", "mine");
+        assertThat(at(first).acquire("orders", "mine")).isPositive();
         assertThat(at(first).count("visits")).isEqualTo(1);
 
         first.close();
-        first.awaitExit(TestJvm.TIMEOUT);
+        assertThat(first.awaitExit(TestJvm.TIMEOUT)).isNotZero();
         ChildProcess second = ready(node("--mesh-port", "0"));
         assertKept(second, 2);
         assertThat(second.err())
@@ -100,7 +100,7 @@ final class DefaultsIT {
         ChildProcess voter = ready(node("--mesh-port", "" + port));
         ChildProcess other = ready(node("--mesh-port", "" + (port + 1)));
         String[] withOwnDirectory = {"--mesh-port", "" + (port + 2), "--data-dir", "" + folder.resolve("own")};
-        at(voter).acquire("orders", "mine");
+        assertThat(at(voter).acquire("orders", "mine")).isPositive();
         assertThat(at(other).count("visits")).isEqualTo(1);
 
         voter.signal("STOP");
@@ -126,7 +126,7 @@ final class DefaultsIT {
         Path journal = data.resolve("journal");
         Path volume = folder.resolve("journal-on-a-volume");
         ChildProcess first = ready(node("--data-dir", data.toString()));
-        at(first).acquire("orders", "mine");
+        assertThat(at(first).acquire("orders", "mine")).isPositive();
         stop(first);
         byte[] stored = Files.readAllBytes(journal);
         Files.delete(journal);
@@ -169,7 +169,7 @@ final class DefaultsIT {
         builder.environment().put("CARABINER_CLUSTER_NAME", cluster);
         builder.environment().putAll(variables);
         ChildProcess application = kept(ChildProcess.start(folder, builder));
-        application.awaitExit(TestJvm.TIMEOUT);
+        var unused = application.awaitExit(TestJvm.TIMEOUT);
         return application.out().get(application.out().size() - 1);
     }
 

@@ -59,7 +59,7 @@ final class StoredClusterIT {
 
     @AfterEach
     void stop() {
-        await(Future.join(members.stream().map(Carabiner::close).toList()));
+        var unused = await(Future.join(members.stream().map(Carabiner::close).toList()));
     }
 
     /** A member for which no directory was recorded starts with an empty one. */
@@ -79,7 +79,7 @@ final class StoredClusterIT {
     void cluster_asThreeVoters_hasItsLeasesAndCounters(String cluster) throws Exception {
         copy(cluster, NAMES);
 
-        await(openThree(STORED));
+        var unused = await(openThree(STORED));
 
         assertContents(cluster, members.get(0));
     }
@@ -98,7 +98,7 @@ final class StoredClusterIT {
                 .build();
         HttpResponse<String> answer = HttpClient.newHttpClient().send(beginAnew, HttpResponse.BodyHandlers.ofString());
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-        await(joined);
+        var unused = await(joined);
 
         assertContents("three-stopped", members.get(0));
     }

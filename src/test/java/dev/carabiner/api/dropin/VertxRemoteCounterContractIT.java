@@ -12,11 +12,11 @@ import org.junit.BeforeClass;
 public final class VertxRemoteCounterContractIT extends ClusteredSharedCounterTest {
     private static ThreeMembers node;
 
-    /** Each test expects new counters. */
-    private final String prefix = UUID.randomUUID() + "/";
+    private final PlainMembers members = new PlainMembers(numNodes, withNewCounters());
 
-    private final PlainMembers members =
-            new PlainMembers(numNodes, Map.of("remote.members", node.member(0).http(), "remote.prefix", prefix));
+    private static Map<String, String> withNewCounters() {
+        return Map.of("remote.members", node.member(0).http(), "remote.prefix", UUID.randomUUID() + "/");
+    }
 
     @BeforeClass
     public static void startNode() throws Exception {

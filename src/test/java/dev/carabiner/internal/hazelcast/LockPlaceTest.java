@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class LockPlaceTest {
-    enum Process {
+    enum Kind {
         EMBEDDED,
         APPLICATION,
         WITH_CLUSTER_XML
@@ -38,8 +38,8 @@ final class LockPlaceTest {
             WITH_CLUSTER_XML | data.dir=d cluster.raft=1
             WITH_CLUSTER_XML | data.dir=d cluster.join=a,b,c
             """)
-    void require_aPlace_passes(Process process, String settings) {
-        assertThatCode(place(process, settings)::require).doesNotThrowAnyException();
+    void require_aPlace_passes(Kind kind, String settings) {
+        assertThatCode(place(kind, settings)::require).doesNotThrowAnyException();
     }
 
     @ParameterizedTest
@@ -63,18 +63,18 @@ final class LockPlaceTest {
             WITH_CLUSTER_XML | data.dir=d cluster.raft=3                   | cluster.join: not set | Voters that Hazelcast finds
             WITH_CLUSTER_XML | cluster.vote=false                          | cluster.join: not set | Voters that Hazelcast finds
             """)
-    void require_noPlace_namesTheSettingAndTheStep(Process process, String settings, String start, String step) {
-        assertThatThrownBy(place(process, settings)::require)
+    void require_noPlace_namesTheSettingAndTheStep(Kind kind, String settings, String start, String step) {
+        assertThatThrownBy(place(kind, settings)::require)
                 .isInstanceOf(InvalidOptionException.class)
                 .hasMessageStartingWith(start)
                 .hasMessageContaining(step);
     }
 
-    private static LockPlace place(Process process, String settings) {
+    private static LockPlace place(Kind kind, String settings) {
         CarabinerOptions options = CarabinerOptions.defaults()
                 .with(Stream.of(settings.split(" +", -1))
                         .map(setting -> setting.split("=", 2))
                         .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1])));
-        return new LockPlace(options, process != Process.WITH_CLUSTER_XML, process == Process.EMBEDDED);
+        return new LockPlace(options, kind != Kind.WITH_CLUSTER_XML, kind == Kind.EMBEDDED);
     }
 }

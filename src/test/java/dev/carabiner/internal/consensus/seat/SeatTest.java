@@ -462,7 +462,7 @@ class SeatTest {
         only.start("a");
         time.pass(Duration.ofSeconds(1));
 
-        IntStream.range(0, 30).forEach(i -> propose(only, new Operation.Read("r")));
+        IntStream.range(0, 30).forEach(i -> only.propose(new Operation.Read("r"), answer -> {}));
 
         assertThat(applied).hasSize(20);
         assertThat(propose(only, new Operation.Read("r")))
