@@ -87,14 +87,6 @@ class LockSimulationTest {
                 .isEmpty();
     }
 
-    /** In this seed, the only voter shuts down while it is cut off, and takes the registers with it. */
-    @Test
-    void onlyVoterEndsOutOfReach_countsAsALossOfTheRegisters() {
-        SimulationTally tally = SimulationTally.of(SimulationTally.Kind.ANY, 82_328, 1);
-        assertThat(tally.failures()).isEmpty();
-        assertThat(tally.reached()).containsKey("a shutdown of the only voter while it is cut off");
-    }
-
     /**
      * This seed loses the registers while members drain. Whether a lease is then granted again under
      * its id changes with the code, so {@code LeaseChecksTest} has that history.

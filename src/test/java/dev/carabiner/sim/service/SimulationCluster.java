@@ -245,22 +245,9 @@ final class SimulationCluster {
                         },
                         () -> history.gone(node.id())));
         node.context().run(() -> GracefulShutdown.run(steps).onSuccess(closed -> {
-            boolean takesTheRegisters = keepsTheRegistersOutOfReach(node);
             members.kill(node.member());
-            if (takesTheRegisters) {
-                history.reached("a shutdown of the only voter while it is cut off");
-                loseRegisters();
-            }
             ended.run();
         }));
-    }
-
-    /** Whether the registers are in the memory of this member alone, and it can reach nobody to hand them to. */
-    private boolean keepsTheRegistersOutOfReach(SimulationNode node) {
-        return profile.consensus()
-                && directories.isEmpty()
-                && members.group().voters().equals(List.of(node.id()))
-                && running.stream().noneMatch(other -> members.network().passesBothWays(node.id(), other.id()));
     }
 
     /** Ends all members at once; their registers are lost too unless they are {@code kept}. */

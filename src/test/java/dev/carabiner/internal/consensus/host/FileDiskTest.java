@@ -108,10 +108,11 @@ final class FileDiskTest {
                 return name.startsWith(DirectoryLock.class.getPackageName()) ? findClass(name) : super.loadClass(name);
             }
         }) {
-            Method take = loader.loadClass(DirectoryLock.class.getName()).getDeclaredMethod("take", Path.class);
+            Method take =
+                    loader.loadClass(DirectoryLock.class.getName()).getDeclaredMethod("take", Path.class, String.class);
             take.setAccessible(true);
 
-            assertThat(take.invoke(null, directory)).isEqualTo(Optional.empty());
+            assertThat(take.invoke(null, directory, DirectoryLock.OF_MEMBER)).isEqualTo(Optional.empty());
         }
     }
 }
