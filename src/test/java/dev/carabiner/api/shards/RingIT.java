@@ -175,7 +175,8 @@ final class RingIT {
     void ring_beforeTheMemberHasJoined_saysSo() throws Exception {
         Carabiner waiting = Carabiner.open(
                         new VertxOptions(),
-                        CarabinerOptions.defaults().with("cluster.name", "ring-" + UUID.randomUUID()))
+                        CarabinerOptions.defaults()
+                                .with(Map.of("cluster.name", "ring-" + UUID.randomUUID(), "cluster.vote", "false")))
                 .await(60, TimeUnit.SECONDS);
         try {
             assertThat(waiting.members()).isEmpty();
