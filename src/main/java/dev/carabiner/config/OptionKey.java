@@ -68,8 +68,8 @@ enum OptionKey {
             "cluster.raft",
             "auto",
             "`auto`, 1, 3, 5, 7; the same on all members",
-            "number of voters: 3 tolerate one failure, 5 two, 7 three. Nothing is granted until that many"
-                    + " members have run at once, or while there is no quorum. `auto`: 3 if `cluster.join` lists"
+            "number of voters: 3 tolerate one failure, 5 two, 7 three. A new cluster waits for that many,"
+                    + " and nothing is granted without a quorum. `auto`: 3 if `cluster.join` lists"
                     + " three or more members; otherwise 1, which only a node or embedded member on loopback may leave unwritten",
             "each change takes one round trip to a quorum"),
     CLUSTER_VOTE(

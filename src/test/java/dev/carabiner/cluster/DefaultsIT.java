@@ -76,6 +76,8 @@ final class DefaultsIT {
         assertThat(second.err())
                 .anyMatch(line -> line.contains("data.dir: " + folders().resolve("1")));
         stop(second);
+        assertThat(refusalOf(node("--data-dir", "" + folder.resolve("other"))))
+                .contains("the default " + folders() + " has the state");
         assertThat(refusalOf(node("--name", "other"))).contains("was written with name node-1");
         Path noVote = Files.writeString(folder.resolve("no-vote.yaml"), "cluster: {vote: false}");
         assertThat(refusalOf(node(
@@ -99,7 +101,7 @@ final class DefaultsIT {
         int port = TestCluster.freePorts(1).remove();
         ChildProcess voter = ready(node("--mesh-port", "" + port));
         ChildProcess other = ready(node("--mesh-port", "" + (port + 1)));
-        String[] withOwnDirectory = {"--mesh-port", "" + (port + 2), "--data-dir", "" + folder.resolve("own")};
+        String[] withOwnDirectory = {"--raft=1", "--mesh-port=" + (port + 2), "--data-dir=" + folder.resolve("own")};
         assertThat(at(voter).acquire("orders", "mine")).isPositive();
         assertThat(at(other).count("visits")).isEqualTo(1);
 

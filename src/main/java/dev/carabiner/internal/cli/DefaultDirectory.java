@@ -13,6 +13,7 @@ import java.net.InetAddress;
 import java.net.URLEncoder;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,8 @@ final class DefaultDirectory implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(NodeCommand.class.getName());
 
     private static final int VOTER_LIMIT = 7;
+    private static final String TO_FORGET =
+            "; to forget all leases and counters instead, stop the nodes and delete that folder";
 
     private final CarabinerOptions options;
     private final Map<String, String> environment;
@@ -44,12 +47,17 @@ final class DefaultDirectory implements AutoCloseable {
     /**
      * Returns the settings with a folder and its name, or without a vote if all folders are in use.
      *
-     * @throws InvalidOptionException if the node needs a directory, and can have no default
+     * @throws InvalidOptionException if the node needs a directory and can have no default, or would leave
+     *     the state in the default behind
      */
     CarabinerOptions complete() {
         CarabinerOptions.Cluster cluster = options.cluster();
         boolean local = cluster.isLoopback() && options.http().isLoopback();
-        if (options.dataDir().isPresent() || !cluster.vote() || options.remote().isPresent()) {
+        if (!cluster.vote() || options.remote().isPresent()) {
+            return options;
+        }
+        if (options.dataDir().isPresent()) {
+            refuseSecondState(options.dataDir().get());
             return options;
         }
         if (!local && cluster.join().isEmpty()) {
@@ -58,16 +66,40 @@ final class DefaultDirectory implements AutoCloseable {
         if (!local || !mayBeVoter(cluster)) {
             return options;
         }
-        Path folders = root().resolve(encoded(cluster.name()));
         try {
+            Path folders = folders();
+            if (!folders.isAbsolute()) {
+                throw refusal(
+                        "a directory, or an absolute path in XDG_STATE_HOME or HOME; the default would be " + folders);
+            }
             refuseFewerVoters(folders);
             return take(folders);
         } catch (IOException | IllegalArgumentException unusable) {
             throw unusable instanceof InvalidOptionException refused
                     ? refused
-                    : refusal("a directory, because the default " + folders + " cannot be used: "
-                            + DataDirectory.describe(unusable));
+                    : refusal("a directory, because the default cannot be used: " + DataDirectory.describe(unusable));
         }
+    }
+
+    /** Only a written {@code cluster.raft} shows that a second state of this cluster is meant. */
+    private void refuseSecondState(Path given) {
+        if (options.cluster().raft().isEmpty() && options.cluster().isOnlyVoter() && hasStateBeside(given)) {
+            throw new InvalidOptionException("data.dir: " + given + ", but the default " + folders() + " has the state"
+                    + " of this cluster (expected: no data.dir, or another cluster.name" + TO_FORGET + ")");
+        }
+    }
+
+    private boolean hasStateBeside(Path given) {
+        try {
+            Path first = folder(folders(), 1);
+            return hasState(first) && !(Files.exists(given) && Files.isSameFile(given, first));
+        } catch (IOException | IllegalArgumentException noUsableDefault) {
+            return false;
+        }
+    }
+
+    private static boolean hasState(Path folder) throws IOException {
+        return DataDirectory.read(folder).generation().isPresent();
     }
 
     /** The mesh takes its port only later, so each port that it may take counts. */
@@ -88,15 +120,12 @@ final class DefaultDirectory implements AutoCloseable {
         }
     }
 
-    private Path root() {
-        Path state = variable("XDG_STATE_HOME")
+    private Path folders() {
+        return variable("XDG_STATE_HOME")
                 .map(Path::of)
-                .orElseGet(() -> Path.of(variable("HOME").orElse(System.getProperty("user.home")), ".local", "state"));
-        if (!state.isAbsolute()) {
-            throw refusal(
-                    "a directory, or an absolute path in XDG_STATE_HOME or HOME; the default would be in " + state);
-        }
-        return state.resolve("carabiner");
+                .orElseGet(() -> Path.of(variable("HOME").orElse(System.getProperty("user.home")), ".local", "state"))
+                .resolve("carabiner")
+                .resolve(encoded(options.cluster().name()));
     }
 
     private Optional<String> variable(String name) {
@@ -112,11 +141,11 @@ final class DefaultDirectory implements AutoCloseable {
     /** The folders of a smaller plan may lack the latest state, or any. */
     private void refuseFewerVoters(Path folders) throws IOException {
         for (int number = VOTER_LIMIT; number > options.cluster().voters(); number--) {
-            if (DataDirectory.read(folder(folders, number)).generation().isPresent()) {
+            if (hasState(folder(folders, number))) {
                 throw new InvalidOptionException(
                         "cluster.raft: " + options.cluster().voters() + ", but " + folders
                                 + " has the state of more voters (expected: --raft " + (number | 1)
-                                + "; to forget all leases and counters instead, stop the nodes and delete that folder)");
+                                + TO_FORGET + ")");
             }
         }
     }

@@ -16,6 +16,7 @@ import dev.carabiner.internal.ports.RaftStatus;
 import dev.carabiner.internal.ports.Register;
 import dev.carabiner.internal.ports.Ticker;
 import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -118,27 +120,35 @@ final class ConsensusHost {
         this.view = new View(report(), Set.of(member.id()), false, false, Set.of(), Distances.NONE);
     }
 
-    /** Starts the consensus. Fails if the journal cannot be written. */
-    Future<Void> start() {
+    /**
+     * Starts the consensus. Fails if the journal cannot be written.
+     *
+     * @param passes whether the consensus gets a packet from this sender
+     */
+    Future<Void> start(BiPredicate<String, Buffer> passes) {
         peers.publishZone();
         return member.directory()
                 .map(own -> own.start(member.name(), environment).map(environment::with))
                 .orElseGet(() -> Future.succeededFuture(environment))
                 .map(complete -> {
-                    begin(complete);
+                    begin(complete, passes);
                     return complete;
                 })
                 .mapEmpty();
     }
 
-    private void begin(ConsensusEnvironment complete) {
+    private void begin(ConsensusEnvironment complete, BiPredicate<String, Buffer> passes) {
         CarabinerOptions.Cluster settings = member.options().cluster();
         Consensus begun = new Consensus(ids.self(), bus, peers, complete, member.plan(), settings.vote());
         if (settings.form()) {
             begun.formAlone();
         }
         consensus = begun;
-        bus.listen(begun::receive);
+        bus.listen((from, packet) -> {
+            if (passes.test(from, packet)) {
+                begun.receive(from, packet);
+            }
+        });
         mesh.onClosed(id -> refresh());
         tick();
     }
@@ -258,7 +268,7 @@ final class ConsensusHost {
         return diskFailure.map(why -> RaftReport.withFailedDisk(plain, why)).orElse(plain);
     }
 
-    private String nameOf(String id) {
+    String nameOf(String id) {
         return peers.locationOf(id)
                 .map(Location::name)
                 .or(() -> VoterIds.nameOf(id))
@@ -301,14 +311,6 @@ final class ConsensusHost {
         return status.generation()
                 .filter(present -> present.members().allMatch(status.present()::contains))
                 .isPresent();
-    }
-
-    /** Returns a voter that responds, and has no data directory. */
-    Optional<String> voterInMemory() {
-        return status.present().stream()
-                .filter(id -> !VoterIds.isDurable(id))
-                .findFirst()
-                .map(this::nameOf);
     }
 
     Future<String> beginAnew(String memberId) {

@@ -46,6 +46,7 @@ public final class MemberRegisters implements LiveMembers, CounterTable {
     private final Optional<DataDirectory> directory;
     private final ConsensusHost host;
     private final ClusterIdRegister clusterId;
+    private final MemoryVoterCheck memoryVoters = new MemoryVoterCheck();
     private final long openedNanos;
 
     /** The identity of this member. The id changes with each incarnation; the name does not. */
@@ -81,7 +82,7 @@ public final class MemberRegisters implements LiveMembers, CounterTable {
         return registers
                 .call(() -> registers
                         .host
-                        .start()
+                        .start(registers.memoryVoters::passes)
                         .recover(failure -> registers.host.close().transform(closed -> Future.failedFuture(failure))))
                 .map(registers);
     }
@@ -106,7 +107,9 @@ public final class MemberRegisters implements LiveMembers, CounterTable {
                         vertx,
                         () -> host.hearsAllVoters()
                                 || mesh.ticker().nanoTime() - openedNanos > ANNOUNCEMENT_TIMEOUT.toNanos())
-                .compose(heard -> host.voterInMemory()
+                .compose(heard -> memoryVoters
+                        .finish()
+                        .map(host::nameOf)
                         .map(voter -> Future.<Void>failedFuture(new IllegalStateException("the voter " + voter
                                 + " has no data.dir (expected: a directory on each voter before this member joins)"
                                 + UpgradeStep.MEMORY)))

@@ -118,7 +118,8 @@ final class RaftReport {
     private static String forming(ConsensusStatus status, VoterPlan plan, JoinList joinList) {
         return switch (joinList) {
             case NON_VOTER ->
-                "waiting for the voters; this member does not vote, because it has no data.dir, or cluster.vote is false";
+                "waiting for the voters; this member does not vote, because it has no data.dir, or cluster.vote is false."
+                        + " It looks for them at cluster.join, or else near the default ports of its cluster.host";
             case TOO_SHORT ->
                 "waiting for a cluster to join; to form one, list " + plan.seats() + " members in cluster.join,"
                         + " or start exactly one member with --form (cluster.form)";

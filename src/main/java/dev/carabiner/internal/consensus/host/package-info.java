@@ -3,7 +3,7 @@
  *
  * <p>May use {@code dev.carabiner}, {@code values}, {@code config}, {@code ports},
  * {@code base.text}, {@code base.binary}, {@code base.timing}, {@code consensus},
- * {@code consensus.group}, {@code consensus.voters}, {@code consensus.seat},
+ * {@code consensus.group}, {@code consensus.voters}, {@code consensus.seat}, {@code consensus.packets},
  * {@code consensus.storage}, {@code consensus.state}, {@code consensus.journal}, {@code mesh},
  * {@code protocol}, {@code lock.rules}, {@code lock.messages}, {@code vertx}, and Vert.x.
  *

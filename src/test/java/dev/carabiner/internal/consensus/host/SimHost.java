@@ -121,7 +121,7 @@ public final class SimHost {
     /** Starts the consensus, and fails if the disk does. Call this on the process. */
     public Future<Void> start(ConsensusEnvironment environment) {
         host = new ConsensusHost(mesh, environment, member);
-        return host.start().onFailure(cause -> {
+        return host.start((from, packet) -> true).onFailure(cause -> {
             if (!(cause instanceof IOException)) {
                 // A task of its own, because a future would swallow the error.
                 context.run(() -> {
