@@ -43,6 +43,13 @@ public record HttpMember(String url) {
         return answer.getLong("token");
     }
 
+    /** Tries to acquire a lock for this time, and returns the result or error. */
+    public JsonObject tryAcquire(String lock, Duration ttl) {
+        return send(request("/v1/locks/" + lock + "/acquire")
+                .POST(HttpRequest.BodyPublishers.ofString(
+                        JsonObject.of("ttl", ttl.toMillis()).encode())));
+    }
+
     /** Adds one to a counter, once the member serves, and returns the new value. */
     public long count(String counter) {
         JsonObject unused = settled(() -> send(request("/v1/counters/" + counter)));

@@ -9,6 +9,7 @@ import dev.carabiner.Platform;
 import dev.carabiner.TestJvm;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -104,6 +105,9 @@ final class DefaultsIT {
         String[] withOwnDirectory = {"--raft=1", "--mesh-port=" + (port + 2), "--data-dir=" + folder.resolve("own")};
         assertThat(at(voter).acquire("orders", "mine")).isPositive();
         assertThat(at(other).count("visits")).isEqualTo(1);
+        Duration shorterThanThePause = Duration.ofSeconds(20);
+        assertThat(HttpMember.errorCode(at(other).tryAcquire("short", shorterThanThePause)))
+                .isEmpty();
 
         voter.signal("STOP");
         // This takes longer than any timeout after which a member gives up on silent ones.
@@ -113,6 +117,8 @@ final class DefaultsIT {
         voter.signal("CONT");
 
         assertKept(voter, 2);
+        assertThat(HttpMember.errorCode(HttpMember.settled(() -> at(voter).tryAcquire("short", shorterThanThePause))))
+                .isEqualTo("held");
         assertThat(refusalOf(node(withOwnDirectory))).contains("node-1 is the only voter");
         ChildProcess drain = kept(ChildProcess.start(
                 folder, Map.of(), "drain", "node-1", "--url", at(other).url()));

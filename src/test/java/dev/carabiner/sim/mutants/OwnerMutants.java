@@ -18,6 +18,11 @@ final class OwnerMutants {
                     failing("ShardLaneTest#claim_processSuspendedAfterItHasReadTheRing_readsItAgain"),
                     edit(CLAIM, "> RING_AGE_LIMIT.toNanos()", "> Long.MAX_VALUE")),
             Mutant.of(
+                    "a pause of the only voter ends leases",
+                    "A holder that had nobody to renew with gets another term.",
+                    failing("ShardLaneTest#lease_whoseOnlyVoterIsPaused_lastsAgainOnlyAfterALongPause"),
+                    edit("ShardLane", "unservedNanos > OUTAGE.toNanos()", "false")),
+            Mutant.of(
                     "a slow claim is written again",
                     "A claim that is committed is kept, however long that took.",
                     failing("ShardLaneTest#claim_thatTakesLongToCommit_isServedWithANewRing_andNotWrittenAgain"),

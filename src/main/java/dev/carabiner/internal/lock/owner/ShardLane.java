@@ -38,6 +38,11 @@ import org.jspecify.annotations.Nullable;
 public final class ShardLane {
     private static final Logger LOG = System.getLogger(ShardLane.class.getName());
 
+    /** How long leases may be without service before that counts as an outage. */
+    private static final Duration OUTAGE = Duration.ofSeconds(5);
+
+    private static final Duration OUTAGE_CHECK_INTERVAL = Duration.ofSeconds(1);
+
     private final LaneServices services;
     private final int shard;
     private final Register register;
@@ -62,6 +67,9 @@ public final class ShardLane {
     private Optional<Timers.Timer> alarm = Optional.empty();
 
     private long alarmNanos;
+
+    /** When the lane was last free to serve. */
+    private long readyNanos;
 
     public ShardLane(LaneServices services, int shard, Register register) {
         this.services = services;
@@ -136,6 +144,7 @@ public final class ShardLane {
             if (outcome.isPresent()) {
                 Serving claimed = outcome.get();
                 serving = claimed;
+                readyNanos = services.nowNanos();
                 inbox.startSlowly();
                 handoverInbox.clear();
                 LOG.log(
@@ -260,8 +269,13 @@ public final class ShardLane {
         if (current == null || busy || closed) {
             return;
         }
+        long unservedNanos = services.nowNanos() - readyNanos;
+        readyNanos += unservedNanos;
         current.soft().storedIn(current.stored().format(), services.nowNanos());
-        if (wantsCheckpoints && successor.isEmpty()) {
+        if (watchesForOutages(current) && unservedNanos > OUTAGE.toNanos()) {
+            // Nobody could renew. A new claim extends the leases, as after a crash.
+            lose(current, emptyStep(current));
+        } else if (wantsCheckpoints && successor.isEmpty()) {
             wantsCheckpoints = false;
             busy = true;
             services.runPaced(current.bytes(), () -> {
@@ -285,6 +299,11 @@ public final class ShardLane {
         }
     }
 
+    /** With several voters, another member takes the shard of a paused one. Nobody replaces the only voter. */
+    private boolean watchesForOutages(Serving current) {
+        return !services.isReplicated() && current.soft().leases() > 0;
+    }
+
     private boolean isDue(Serving current) {
         OptionalLong next = current.soft().nextDueNanos();
         return next.isPresent() && services.nowNanos() - next.getAsLong() >= 0;
@@ -293,6 +312,10 @@ public final class ShardLane {
     /** Keeps an alarm that is early enough, because most commits postpone the next deadline. */
     private void scheduleAlarm(Serving current) {
         OptionalLong next = current.soft().nextDueNanos();
+        if (next.isPresent() && watchesForOutages(current)) {
+            next = OptionalLong.of(
+                    readyNanos + Math.min(next.getAsLong() - readyNanos, OUTAGE_CHECK_INTERVAL.toNanos()));
+        }
         if (next.isPresent() && (alarm.isEmpty() || next.getAsLong() - alarmNanos < 0)) {
             cancelAlarm();
             alarmNanos = next.getAsLong();

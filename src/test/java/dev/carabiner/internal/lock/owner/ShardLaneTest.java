@@ -75,6 +75,25 @@ final class ShardLaneTest {
         return cluster.hold("m1", "a").token();
     }
 
+    /** The lease has a ttl of 10 s, and nobody renews it. */
+    @ParameterizedTest
+    @CsvSource({"0, 9000", "3000, 6000", "12000, 9000"})
+    void lease_whoseOnlyVoterIsPaused_lastsAgainOnlyAfterALongPause(int pauseMillis, int leftMillis) {
+        LockTestCluster cluster = new LockTestCluster();
+        cluster.replicated = false;
+        cluster.add("m1", LockLimits.DEFAULT, Duration.ZERO);
+        cluster.ring(1, List.of("m1"), List.of());
+        cluster.time.passMillis(100);
+        cluster.hold("m1", "a");
+
+        cluster.time.standStillMillis(pauseMillis);
+
+        cluster.time.passMillis(leftMillis);
+        assertThat(cluster.holders()).containsExactly("a");
+        cluster.time.passMillis(1_500);
+        assertThat(cluster.holders()).isEmpty();
+    }
+
     @Test
     void batch_appliedButFailed_isAnsweredAsGrantedAndNeverTwice() {
         LockTestCluster cluster = LockTestCluster.served();
