@@ -98,11 +98,12 @@ final class DefaultsIT {
 
     @Test
     void nodes_whileTheVoterIsPaused_grantNothing() throws Exception {
-        // Not the default ports, where the pause would hold up the members of other tests.
-        int port = TestCluster.freePorts(1).remove();
-        ChildProcess voter = ready(node("--mesh-port", "" + port));
-        ChildProcess other = ready(node("--mesh-port", "" + (port + 1)));
-        String[] withOwnDirectory = {"--raft=1", "--mesh-port=" + (port + 2), "--data-dir=" + folder.resolve("own")};
+        Platform.assumeLoopbackAddresses();
+        // At the default host, the pause would hold up the members of other tests.
+        String host = "--host=127.0.0.77";
+        ChildProcess voter = ready(node(host));
+        ChildProcess other = ready(node(host));
+        String[] withOwnDirectory = {host, "--raft=1", "--data-dir=" + folder.resolve("own")};
         assertThat(at(voter).acquire("orders", "mine")).isPositive();
         assertThat(at(other).count("visits")).isEqualTo(1);
         Duration shorterThanThePause = Duration.ofSeconds(20);
@@ -111,7 +112,7 @@ final class DefaultsIT {
 
         voter.signal("STOP");
         // This takes longer than any timeout after which a member gives up on silent ones.
-        assertThat(refusalOf(node(withOwnDirectory))).contains(port + " does not respond");
+        assertThat(refusalOf(node(withOwnDirectory))).contains("does not respond, and may be the only voter");
         assertThat(HttpMember.errorCode(at(other).post("free", "acquire", "yours")))
                 .isEqualTo("unavailable");
         voter.signal("CONT");

@@ -168,14 +168,21 @@ final class MemberMesh {
         Mesh mesh = get();
         long sinceNanos = System.nanoTime();
         BooleanSupplier searched =
-                () -> (mesh.hasSearched() && mesh.silentNeighbour().isEmpty())
+                () -> (mesh.hasSearched() && silentMember(mesh).isEmpty())
                         || System.nanoTime() - sinceNanos > SILENCE_TIMEOUT.toNanos();
         return CallerPromise.call(vertx, mesh.context(), () -> Polls.until(vertx, searched)
                 .compose(over -> memberWith(vertx, SharedSettings.ONLY_VOTER))
                 .compose(first -> first.map(name -> SharedSettings.secondVoter("the member " + name))
-                        .or(() -> mesh.silentNeighbour().map(MemberMesh::mayBeVoter))
+                        .or(() -> silentMember(mesh).map(MemberMesh::mayBeVoter))
                         .map(refusal -> Future.<Void>failedFuture(new IllegalStateException(refusal)))
                         .orElseGet(Future::succeededFuture)));
+    }
+
+    /** Only the default ports count. Beside another one, Hazelcast or a web server may be just as silent. */
+    private static Optional<Endpoint> silentMember(Mesh mesh) {
+        return mesh.silentNeighbours().stream()
+                .filter(silent -> new Port(DEFAULT_PORT, false).mayTake(silent.port()))
+                .findFirst();
     }
 
     private static String mayBeVoter(Endpoint silent) {

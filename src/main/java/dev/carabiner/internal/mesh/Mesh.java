@@ -219,9 +219,9 @@ public final class Mesh implements MeshAccess {
         return seeds.unknownPeer();
     }
 
-    /** Returns a port of this host that was searched for lack of a list, and has not responded or refused. */
-    public Optional<Endpoint> silentNeighbour() {
-        return seeds.silentGuess();
+    /** Returns the ports of this host that were searched for lack of a list, and have not responded or refused. */
+    public List<Endpoint> silentNeighbours() {
+        return seeds.silentGuesses();
     }
 
     @Override

@@ -179,12 +179,12 @@ final class Seeds {
                 .findFirst();
     }
 
-    /** Returns a guessed address at which a paused member may listen. */
-    Optional<Endpoint> silentGuess() {
+    /** Returns the guessed addresses at which a paused member may listen. */
+    List<Endpoint> silentGuesses() {
         return states.stream()
                 .filter(state -> state.seed.guessed() && state.silent)
                 .map(state -> state.seed.address())
-                .findFirst();
+                .toList();
     }
 
     /** Starts the dials that are due. */
