@@ -18,9 +18,9 @@ final class OwnerMutants {
                     failing("ShardLaneTest#claim_processSuspendedAfterItHasReadTheRing_readsItAgain"),
                     edit(CLAIM, "> RING_AGE_LIMIT.toNanos()", "> Long.MAX_VALUE")),
             Mutant.of(
-                    "a pause of the only voter ends leases",
+                    "an outage ends leases",
                     "A holder that had nobody to renew with gets another term.",
-                    failing("ShardLaneTest#lease_whoseOnlyVoterIsPaused_lastsAgainOnlyAfterALongPause"),
+                    failing("ShardLaneTest#lease_whoseOwnerIsPaused_lastsAgainOnlyAfterALongPause"),
                     edit("ShardLane", "unservedNanos > OUTAGE.toNanos()", "false")),
             Mutant.of(
                     "a slow claim is written again",

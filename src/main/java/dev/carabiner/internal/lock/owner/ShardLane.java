@@ -272,8 +272,9 @@ public final class ShardLane {
         long unservedNanos = services.nowNanos() - readyNanos;
         readyNanos += unservedNanos;
         current.soft().storedIn(current.stored().format(), services.nowNanos());
-        if (watchesForOutages(current) && unservedNanos > OUTAGE.toNanos()) {
-            // Nobody could renew. A new claim extends the leases, as after a crash.
+        if (current.soft().leases() > 0 && unservedNanos > OUTAGE.toNanos()) {
+            // This member was paused or had no quorum, so nobody could renew. A new claim
+            // extends the leases, as after a crash.
             lose(current, emptyStep(current));
         } else if (wantsCheckpoints && successor.isEmpty()) {
             wantsCheckpoints = false;
@@ -299,11 +300,6 @@ public final class ShardLane {
         }
     }
 
-    /** With several voters, another member takes the shard of a paused one. Nobody replaces the only voter. */
-    private boolean watchesForOutages(Serving current) {
-        return !services.isReplicated() && current.soft().leases() > 0;
-    }
-
     private boolean isDue(Serving current) {
         OptionalLong next = current.soft().nextDueNanos();
         return next.isPresent() && services.nowNanos() - next.getAsLong() >= 0;
@@ -312,7 +308,7 @@ public final class ShardLane {
     /** Keeps an alarm that is early enough, because most commits postpone the next deadline. */
     private void scheduleAlarm(Serving current) {
         OptionalLong next = current.soft().nextDueNanos();
-        if (next.isPresent() && watchesForOutages(current)) {
+        if (next.isPresent() && current.soft().leases() > 0) {
             next = OptionalLong.of(
                     readyNanos + Math.min(next.getAsLong() - readyNanos, OUTAGE_CHECK_INTERVAL.toNanos()));
         }

@@ -78,12 +78,8 @@ final class ShardLaneTest {
     /** The lease has a ttl of 10 s, and nobody renews it. */
     @ParameterizedTest
     @CsvSource({"0, 9000", "3000, 6000", "12000, 9000"})
-    void lease_whoseOnlyVoterIsPaused_lastsAgainOnlyAfterALongPause(int pauseMillis, int leftMillis) {
-        LockTestCluster cluster = new LockTestCluster();
-        cluster.replicated = false;
-        cluster.add("m1", LockLimits.DEFAULT, Duration.ZERO);
-        cluster.ring(1, List.of("m1"), List.of());
-        cluster.time.passMillis(100);
+    void lease_whoseOwnerIsPaused_lastsAgainOnlyAfterALongPause(int pauseMillis, int leftMillis) {
+        LockTestCluster cluster = LockTestCluster.served();
         cluster.hold("m1", "a");
 
         cluster.time.standStillMillis(pauseMillis);
@@ -91,6 +87,21 @@ final class ShardLaneTest {
         cluster.time.passMillis(leftMillis);
         assertThat(cluster.holders()).containsExactly("a");
         cluster.time.passMillis(1_500);
+        assertThat(cluster.holders()).isEmpty();
+    }
+
+    @Test
+    void lease_withoutAQuorumForLongerThanItsTtl_lastsAgain() {
+        LockTestCluster cluster = LockTestCluster.served();
+        cluster.hold("m1", "a");
+        cluster.register.reading(Stream.generate(() -> Mishap.SILENT).limit(6).toArray(Mishap[]::new));
+        Future<LockReply> look = cluster.call("m1", from -> new LockCommand.Get(from, LockTestCluster.LOCK));
+
+        cluster.time.passMillis(18_000);
+
+        assertThat(look.failed()).isTrue();
+        assertThat(cluster.holders()).containsExactly("a");
+        cluster.time.passMillis(10_000);
         assertThat(cluster.holders()).isEmpty();
     }
 

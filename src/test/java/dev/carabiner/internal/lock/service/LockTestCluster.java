@@ -65,8 +65,6 @@ public final class LockTestCluster {
     /** Whether members that are added from now on commit as if they had a data directory. */
     public boolean durable;
 
-    public boolean replicated = true;
-
     public long historyBytes;
 
     /** The number of shards of members that are added from now on. {@link #register} belongs to the first. */
@@ -98,8 +96,8 @@ public final class LockTestCluster {
 
     public void add(String id, LockLimits limits, Duration grace) {
         ManualRing ring = new ManualRing();
-        LockSettings settings = new LockSettings(
-                shards, replicated, durable, grace, DEFAULT_TTL, limits, 1_000, waitBytes, historyBytes);
+        LockSettings settings =
+                new LockSettings(shards, true, durable, grace, DEFAULT_TTL, limits, 1_000, waitBytes, historyBytes);
         ScriptedBus bus = new ScriptedBus((to, bytes) -> deliver(to, MemberMessageCodec.decode(bytes)));
         LockPorts ports = new LockPorts(id, time, time, bus, this::registerOf, () -> Distances.NONE, observer);
         LockMember member = new LockMember(ports, ring, settings);
