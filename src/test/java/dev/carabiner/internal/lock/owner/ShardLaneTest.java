@@ -94,10 +94,10 @@ final class ShardLaneTest {
     void lease_withoutAQuorumForLongerThanItsTtl_lastsAgain() {
         LockTestCluster cluster = LockTestCluster.served();
         cluster.hold("m1", "a");
-        cluster.register.reading(Stream.generate(() -> Mishap.SILENT).limit(6).toArray(Mishap[]::new));
+        cluster.register.reading(Stream.generate(() -> Mishap.SILENT).limit(12).toArray(Mishap[]::new));
         Future<LockReply> look = cluster.call("m1", from -> new LockCommand.Get(from, LockTestCluster.LOCK));
 
-        cluster.time.passMillis(18_000);
+        cluster.time.passMillis(20_000);
 
         assertThat(look.failed()).isTrue();
         assertThat(cluster.holders()).containsExactly("a");
