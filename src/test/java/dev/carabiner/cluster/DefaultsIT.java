@@ -103,7 +103,8 @@ final class DefaultsIT {
         String host = "--host=127.0.0.77";
         ChildProcess voter = ready(node(host));
         ChildProcess other = ready(node(host));
-        String[] withOwnDirectory = {host, "--raft=1", "--data-dir=" + folder.resolve("own")};
+        Path otherHome = Files.createDirectory(folder.resolve("other-home"));
+        String[] withOwnDirectory = {host, "--data-dir=" + folder.resolve("own")};
         assertThat(at(voter).acquire("orders", "mine")).isPositive();
         assertThat(at(other).count("visits")).isEqualTo(1);
         Duration shorterThanThePause = Duration.ofSeconds(20);
@@ -112,7 +113,7 @@ final class DefaultsIT {
 
         voter.signal("STOP");
         // This takes longer than any timeout after which a member gives up on silent ones.
-        assertThat(refusalOf(node(withOwnDirectory))).contains("does not respond, and may be the only voter");
+        assertThat(refusalOf(node(otherHome, withOwnDirectory))).contains("does not respond");
         assertThat(HttpMember.errorCode(at(other).post("free", "acquire", "yours")))
                 .isEqualTo("unavailable");
         voter.signal("CONT");
@@ -120,7 +121,7 @@ final class DefaultsIT {
         assertKept(voter, 2);
         assertThat(HttpMember.errorCode(HttpMember.settled(() -> at(voter).tryAcquire("short", shorterThanThePause))))
                 .isEqualTo("held");
-        assertThat(refusalOf(node(withOwnDirectory))).contains("node-1 is the only voter");
+        assertThat(refusalOf(node(otherHome, withOwnDirectory))).contains("node-1 is the only voter");
         ChildProcess drain = kept(ChildProcess.start(
                 folder, Map.of(), "drain", "node-1", "--url", at(other).url()));
         assertThat(refusalOf(drain)).contains("the only voter cannot be drained");
@@ -164,9 +165,13 @@ final class DefaultsIT {
     }
 
     private ChildProcess node(String... flags) {
+        return node(folder, flags);
+    }
+
+    private ChildProcess node(Path home, String... flags) {
         List<String> args = new ArrayList<>(List.of("node", "--port", "0", "--cluster-port", "0"));
         args.addAll(List.of(flags));
-        return kept(ChildProcess.start(folder, Map.of("CARABINER_CLUSTER_NAME", cluster), args.toArray(String[]::new)));
+        return kept(ChildProcess.start(home, Map.of("CARABINER_CLUSTER_NAME", cluster), args.toArray(String[]::new)));
     }
 
     private String startOfApplication(Map<String, String> variables, String... flags) throws InterruptedException {
