@@ -20,7 +20,7 @@ final class OwnerMutants {
             Mutant.of(
                     "an outage ends leases",
                     "A holder that had nobody to renew with gets another term.",
-                    failing("ShardLaneTest#lease_whoseOwnerIsPaused_lastsAgainOnlyAfterALongPause"),
+                    failing("ShardLaneTest#lease_withoutAQuorumForLongerThanItsTtl_lastsAgain"),
                     edit("ShardLane", "unservedNanos > OUTAGE.toNanos()", "false")),
             Mutant.of(
                     "a slow claim is written again",
