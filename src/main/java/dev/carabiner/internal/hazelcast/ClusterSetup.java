@@ -141,7 +141,7 @@ final class ClusterSetup {
     /** Returns the configuration that Hazelcast starts with. Resolves {@code cluster.host}, and blocks during that. */
     Config hazelcast(Vertx vertx, OwnClasses own) {
         Optional<TcpIpConfig> discovery = meshDiscovers
-                ? Optional.of(new MeshDiscovery(vertx, mesh.get(), mesh.name(), memberId))
+                ? Optional.of(new MeshDiscovery(vertx, mesh.get(), mesh.name(), memberId, remote.isEmpty()))
                 : Optional.empty();
         passed.ifPresent(config -> {
             HazelcastConfig.withoutConsensus(config);

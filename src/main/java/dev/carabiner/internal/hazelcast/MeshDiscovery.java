@@ -10,6 +10,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -39,18 +40,21 @@ final class MeshDiscovery extends TcpIpConfig {
     private final Mesh mesh;
     private final String name;
     private final String memberId;
+    private final boolean needsVoters;
     /** Used on the coordination context. */
     private boolean chosen;
 
     /**
      * @param name of this member
      * @param memberId of this incarnation
+     * @param needsVoters false if another cluster serves the locks
      */
-    MeshDiscovery(Vertx vertx, Mesh mesh, String name, String memberId) {
+    MeshDiscovery(Vertx vertx, Mesh mesh, String name, String memberId, boolean needsVoters) {
         this.vertx = vertx;
         this.mesh = mesh;
         this.name = name;
         this.memberId = memberId;
+        this.needsVoters = needsVoters;
         setEnabled(true);
         setConnectionTimeoutSeconds(JOIN_ROUND_SECONDS);
     }
@@ -79,7 +83,13 @@ final class MeshDiscovery extends TcpIpConfig {
     }
 
     private Optional<List<String>> choice() {
-        return SeedChoice.addresses(name, memberId, mesh.hasSearched(), mesh.discoveredMembers());
+        return SeedChoice.addresses(name, memberId, mesh.hasSearched() && !awaitsVoters(), mesh.discoveredMembers());
+    }
+
+    /** Voters that start later dial only their list. They would miss this member, and start a second cluster. */
+    private boolean awaitsVoters() {
+        List<Set<String>> listed = mesh.membersAtSeeds();
+        return needsVoters && !listed.isEmpty() && listed.stream().allMatch(Set::isEmpty);
     }
 
     private List<String> choose() {
