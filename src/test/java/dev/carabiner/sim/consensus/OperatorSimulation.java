@@ -29,7 +29,8 @@ import java.util.function.Consumer;
  * {@link PowerHistory}, this checks:
  *
  * <ul>
- *   <li><b>Stuck</b>: whenever a quorum of the newest generation runs with its directories, all members serve.
+ *   <li><b>Stuck</b>: whenever a quorum of the newest generation runs with its directories, and a listed member
+ *       runs, all members serve.
  *   <li><b>SeatGivenUp</b>: a durable voter that stops beside a quorum, and without a spare, still votes.
  *   <li><b>Seats</b>: once all members run, the generation has as many voters as were asked for.
  *   <li><b>NoWayOut</b>: if all members run and the quorum is lost, each names a member to begin anew with.
@@ -349,7 +350,12 @@ final class OperatorSimulation {
 
     private void servesIfItCan() {
         long sinceNanos = scheduler.nowNanos();
-        await("Stuck", "service by a quorum", () -> !hasQuorum() || hasServed(sinceNanos));
+        await("Stuck", "service by a quorum", () -> !hasQuorum() || !canMeet() || hasServed(sinceNanos));
+    }
+
+    /** After a restart, unlisted members find each other only through a listed one. */
+    private boolean canMeet() {
+        return hosts.running().stream().anyMatch(process -> process.host.number < hosts.setup.listed());
     }
 
     private void serves() {
