@@ -432,8 +432,9 @@ public final class Carabiner {
                 service.left().onComplete(closed::complete, closed::fail); // The member leaves by itself.
             } else {
                 // Not on the caller's context, which ends with its verticle.
-                Contexts.create(vertx).runOnContext(now -> GracefulShutdown.run(new ShutdownSteps())
-                        .onComplete(closed::complete, closed::fail));
+                Contexts.create(vertx)
+                        .runOnContext(now ->
+                                GracefulShutdown.run(new ShutdownSteps()).onComplete(closed::complete, closed::fail));
             }
         }
         return CloseFutures.forCaller(vertx, locks, closed.future());

@@ -287,12 +287,11 @@ public final class Keyed {
 
     private static Throwable toKeyedException(Throwable failure) {
         if (failure instanceof OperationFailure operationFailure) {
-            KeyedException.Reason reason =
-                    switch (operationFailure.code()) {
-                        case TIMEOUT -> KeyedException.Reason.TIMEOUT;
-                        case TOO_LARGE -> KeyedException.Reason.TOO_LARGE;
-                        default -> KeyedException.Reason.UNAVAILABLE;
-                    };
+            KeyedException.Reason reason = switch (operationFailure.code()) {
+                case TIMEOUT -> KeyedException.Reason.TIMEOUT;
+                case TOO_LARGE -> KeyedException.Reason.TOO_LARGE;
+                default -> KeyedException.Reason.UNAVAILABLE;
+            };
             long version = operationFailure.details().getLong("ringVersion", 0L);
             return new KeyedException(
                     reason, operationFailure.code().status(), String.valueOf(operationFailure.getMessage()), version);

@@ -354,12 +354,14 @@ final class ArchitectureTest {
             .that(resideOutsideOfPackages(ROOT + ".internal.cli..", ROOT + ".internal.tools..")
                     .and(not(belongToAnyOf(OwnJson.class))))
             .should()
-            .accessTargetWhere(describe("uses the mapper of Vert.x or the default locale", access -> Stream.of(
-                            "io.vertx.core.json.Json(Object|Array)?\\.(encode|decode|toBuffer|toString|mapTo|mapFrom).*",
-                            "io.vertx.core.json.Json(Object|Array).<init>\\(.*(String|Buffer)\\)",
-                            "io.vertx.*\\.(toJsonObject|toJsonArray|toJsonValue|asJsonObject|json)\\(.*",
-                            "java.lang.String.to(Lower|Upper)Case\\(\\)")
-                    .anyMatch(access.getTarget().getFullName()::matches)));
+            .accessTargetWhere(describe(
+                    "uses the mapper of Vert.x or the default locale",
+                    access -> Stream.of(
+                                    "io.vertx.core.json.Json(Object|Array)?\\.(encode|decode|toBuffer|toString|mapTo|mapFrom).*",
+                                    "io.vertx.core.json.Json(Object|Array).<init>\\(.*(String|Buffer)\\)",
+                                    "io.vertx.*\\.(toJsonObject|toJsonArray|toJsonValue|asJsonObject|json)\\(.*",
+                                    "java.lang.String.to(Lower|Upper)Case\\(\\)")
+                            .anyMatch(access.getTarget().getFullName()::matches)));
 
     /** A member in an application changes nothing that belongs to the whole JVM, but for the logs of its libraries. */
     @ArchTest
@@ -397,16 +399,18 @@ final class ArchitectureTest {
             .callMethod(System.class, "getLogger", String.class);
 
     private static DescribedPredicate<JavaClass> aSourceOfTimeOrChance() {
-        return describe("a source of time or chance", type -> Stream.of(
-                        Thread.class,
-                        System.Logger.class,
-                        java.time.Clock.class,
-                        java.time.Instant.class,
-                        java.util.Random.class,
-                        java.util.Timer.class,
-                        java.util.UUID.class,
-                        java.security.SecureRandom.class)
-                .anyMatch(type::isEquivalentTo));
+        return describe(
+                "a source of time or chance",
+                type -> Stream.of(
+                                Thread.class,
+                                System.Logger.class,
+                                java.time.Clock.class,
+                                java.time.Instant.class,
+                                java.util.Random.class,
+                                java.util.Timer.class,
+                                java.util.UUID.class,
+                                java.security.SecureRandom.class)
+                        .anyMatch(type::isEquivalentTo));
     }
 
     /** The holders and their link to a member, without what adapts them to a real Vert.x or to threads. */
@@ -477,17 +481,19 @@ final class ArchitectureTest {
             .haveSimpleName("SystemTicker");
 
     private static DescribedPredicate<JavaClass> aValueOfVertx() {
-        return DescribedPredicate.<JavaClass>describe("values", type -> Stream.of(
-                                io.vertx.core.Future.class,
-                                io.vertx.core.Promise.class,
-                                io.vertx.core.AsyncResult.class,
-                                io.vertx.core.Handler.class,
-                                io.vertx.core.Completable.class,
-                                io.vertx.core.Expectation.class,
-                                io.vertx.core.CompositeFuture.class,
-                                io.vertx.core.shareddata.Lock.class,
-                                io.vertx.core.buffer.Buffer.class)
-                        .anyMatch(type::isEquivalentTo))
+        return DescribedPredicate.<JavaClass>describe(
+                        "values",
+                        type -> Stream.of(
+                                        io.vertx.core.Future.class,
+                                        io.vertx.core.Promise.class,
+                                        io.vertx.core.AsyncResult.class,
+                                        io.vertx.core.Handler.class,
+                                        io.vertx.core.Completable.class,
+                                        io.vertx.core.Expectation.class,
+                                        io.vertx.core.CompositeFuture.class,
+                                        io.vertx.core.shareddata.Lock.class,
+                                        io.vertx.core.buffer.Buffer.class)
+                                .anyMatch(type::isEquivalentTo))
                 .or(resideInAPackage("io.vertx.core.json"));
     }
 

@@ -54,17 +54,21 @@ public final class DurableNodes implements AutoCloseable {
         for (ChildProcess process : processes.values()) {
             process.awaitLine(line -> line.startsWith("carabiner ready "), TIMEOUT);
         }
-        TestCluster.awaitUntil("a whole cluster", TIMEOUT, () -> IntStream.range(0, COUNT)
-                .allMatch(i -> at(i).raft().getString("state").startsWith("whole")));
+        TestCluster.awaitUntil(
+                "a whole cluster",
+                TIMEOUT,
+                () -> IntStream.range(0, COUNT)
+                        .allMatch(i -> at(i).raft().getString("state").startsWith("whole")));
     }
 
     /** Waits until these members are ready, and serve without the third. */
     public void awaitServing(int... members) throws InterruptedException {
         for (int i : members) {
             process(i).awaitLine(line -> line.startsWith("carabiner ready "), TIMEOUT);
-            TestCluster.awaitUntil("service at n" + i, TIMEOUT, () -> at(i).raft()
-                    .getString("state")
-                    .startsWith("degraded"));
+            TestCluster.awaitUntil(
+                    "service at n" + i,
+                    TIMEOUT,
+                    () -> at(i).raft().getString("state").startsWith("degraded"));
         }
     }
 

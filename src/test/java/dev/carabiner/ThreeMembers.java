@@ -71,8 +71,10 @@ public final class ThreeMembers implements AutoCloseable {
      * yet, and would send their messages elsewhere.
      */
     private void awaitRing(int count) {
-        TestCluster.awaitUntil("a ring of at least " + count + " at each", () -> members.stream()
-                .allMatch(member -> member.ring().snapshot().members().size() >= count));
+        TestCluster.awaitUntil(
+                "a ring of at least " + count + " at each",
+                () -> members.stream()
+                        .allMatch(member -> member.ring().snapshot().members().size() >= count));
     }
 
     private Future<Carabiner> join(int index) {
@@ -131,8 +133,10 @@ public final class ThreeMembers implements AutoCloseable {
      * clears away those of the former one.
      */
     private void awaitForgotten(int port) {
-        TestCluster.awaitUntil("port " + port + " is no member any more", Duration.ofSeconds(30), () -> members.stream()
-                .noneMatch(member -> sees(member, port)));
+        TestCluster.awaitUntil(
+                "port " + port + " is no member any more",
+                Duration.ofSeconds(30),
+                () -> members.stream().noneMatch(member -> sees(member, port)));
     }
 
     private static boolean sees(Carabiner member, int port) {

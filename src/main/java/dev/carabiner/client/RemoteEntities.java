@@ -43,19 +43,16 @@ final class RemoteEntities<M, R> implements TypedEntities<M, R> {
     }
 
     private static KeyedException translate(OperationFailure failure) {
-        Reason reason =
-                switch (failure.code()) {
-                    case CONFLICT -> Reason.HANDLER;
-                    case BAD_REQUEST ->
-                        failure.details().getString("field", "").startsWith("message")
-                                ? Reason.HANDLER
-                                : Reason.UNAVAILABLE;
-                    case INTERNAL ->
-                        failure.details().getBoolean(EntityArgs.DELIVERED, false) ? Reason.HANDLER : Reason.TIMEOUT;
-                    case TOO_LARGE -> Reason.TOO_LARGE;
-                    case UNAVAILABLE, TOO_MANY, UNAUTHENTICATED, FORBIDDEN -> Reason.UNAVAILABLE;
-                    default -> Reason.TIMEOUT;
-                };
+        Reason reason = switch (failure.code()) {
+            case CONFLICT -> Reason.HANDLER;
+            case BAD_REQUEST ->
+                failure.details().getString("field", "").startsWith("message") ? Reason.HANDLER : Reason.UNAVAILABLE;
+            case INTERNAL ->
+                failure.details().getBoolean(EntityArgs.DELIVERED, false) ? Reason.HANDLER : Reason.TIMEOUT;
+            case TOO_LARGE -> Reason.TOO_LARGE;
+            case UNAVAILABLE, TOO_MANY, UNAUTHENTICATED, FORBIDDEN -> Reason.UNAVAILABLE;
+            default -> Reason.TIMEOUT;
+        };
         int code = reason == Reason.TIMEOUT
                 ? ErrorCode.TIMEOUT.status()
                 : failure.code().status();

@@ -71,9 +71,10 @@ final class SendWindow {
         queues.get(priority).add(id);
         Unsent call = new Unsent(own == RENEWAL ? List.of() : leases, own == RELEASE || own == CANCEL);
         unsent.put(id, call);
-        call.leases().forEach(lease -> unsentByLease
-                .computeIfAbsent(lease, first -> new TreeSet<>())
-                .add(id));
+        call.leases()
+                .forEach(lease -> unsentByLease
+                        .computeIfAbsent(lease, first -> new TreeSet<>())
+                        .add(id));
     }
 
     /** Forgets a call that has ended. */

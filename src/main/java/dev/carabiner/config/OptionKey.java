@@ -426,14 +426,13 @@ enum OptionKey {
 
     /** Returns the documentation of this setting. */
     SettingGuide guide() {
-        String words =
-                switch (this) {
-                    case NAME -> "host and mesh port";
-                    case CLUSTER_NAME -> "`carabiner-` plus the user name";
-                    case CLUSTER_JOIN -> "this host, ports 5901 to 5920";
-                    case LIMITS_RATE -> "none on loopback, otherwise 10000 if authenticated and 1000 if not";
-                    default -> defaultText.isEmpty() ? "none" : defaultText;
-                };
+        String words = switch (this) {
+            case NAME -> "host and mesh port";
+            case CLUSTER_NAME -> "`carabiner-` plus the user name";
+            case CLUSTER_JOIN -> "this host, ports 5901 to 5920";
+            case LIMITS_RATE -> "none on loopback, otherwise 10000 if authenticated and 1000 if not";
+            default -> defaultText.isEmpty() ? "none" : defaultText;
+        };
         return new SettingGuide(path, variable(), words, bounds, effect, cost);
     }
 

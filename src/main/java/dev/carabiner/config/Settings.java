@@ -207,10 +207,13 @@ final class Settings {
             return List.of();
         }
         String expected = "1 to " + maxCount + " entries of " + JoinAddress.EXPECTED;
-        List<JoinAddress> addresses = read(key, expected, all -> Arrays.stream(all.split(",", -1))
-                .map(String::strip)
-                .map(JoinAddress::parse)
-                .toList());
+        List<JoinAddress> addresses = read(
+                key,
+                expected,
+                all -> Arrays.stream(all.split(",", -1))
+                        .map(String::strip)
+                        .map(JoinAddress::parse)
+                        .toList());
         if (addresses.size() > maxCount) {
             throw refused(key, expected);
         }
@@ -223,11 +226,14 @@ final class Settings {
             return List.of();
         }
         String expected = "1 to " + maxCount + " entries of " + each;
-        List<String> entries = read(key, expected, all -> Arrays.stream(all.split(",", -1))
-                .map(String::strip)
-                .map(reader)
-                .distinct()
-                .toList());
+        List<String> entries = read(
+                key,
+                expected,
+                all -> Arrays.stream(all.split(",", -1))
+                        .map(String::strip)
+                        .map(reader)
+                        .distinct()
+                        .toList());
         if (entries.size() > maxCount) {
             throw refused(key, expected);
         }

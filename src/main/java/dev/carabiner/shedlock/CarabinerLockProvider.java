@@ -42,9 +42,10 @@ public final class CarabinerLockProvider implements ExtensibleLockProvider {
     public Optional<SimpleLock> lock(LockConfiguration configuration) {
         LockOptions options = LockOptions.defaults().withoutRenewal();
         try {
-            return JobTtl.within(configuration.getLockAtMostFor(), ttl -> locks.tryAcquire(
-                            configuration.getName(), options.withTtl(ttl))
-                    .map(lease -> JobLock.of(lease, configuration, ttl)));
+            return JobTtl.within(
+                    configuration.getLockAtMostFor(),
+                    ttl -> locks.tryAcquire(configuration.getName(), options.withTtl(ttl))
+                            .map(lease -> JobLock.of(lease, configuration, ttl)));
         } catch (LockException | InterruptedException failure) {
             throw JobLock.failed("taken", configuration, failure);
         }

@@ -106,8 +106,9 @@ final class DeclaredDependenciesTest {
     /** What matches in a file, without white space. */
     private static Stream<String> found(Pattern wanted, Path file) {
         try {
-            return wanted.matcher(Files.readString(file)).results().map(match -> match.group()
-                    .replaceAll("\\s+", ""));
+            return wanted.matcher(Files.readString(file))
+                    .results()
+                    .map(match -> match.group().replaceAll("\\s+", ""));
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }

@@ -86,10 +86,11 @@ class BankCampaign {
                         .forEach(row -> balances.put(row.getString(0), row.getLong(1)));
                 System.out.println("bank: confirmed " + sum(confirmed) + ", unknown " + sum(unknown) + ", stored "
                         + sum(balances));
-                assertThat(balances).hasSize(ACCOUNTS).allSatisfy((id, balance) -> assertThat(
-                                balance - confirmed.getOrDefault(id, 0L))
-                        .as(id)
-                        .isBetween(0L, unknown.getOrDefault(id, 0L)));
+                assertThat(balances)
+                        .hasSize(ACCOUNTS)
+                        .allSatisfy((id, balance) -> assertThat(balance - confirmed.getOrDefault(id, 0L))
+                                .as(id)
+                                .isBetween(0L, unknown.getOrDefault(id, 0L)));
                 assertThat(sum(confirmed)).isGreaterThanOrEqualTo(99_000);
                 assertThat((long) replies.size())
                         .as("two instances of a key would tell a balance twice")

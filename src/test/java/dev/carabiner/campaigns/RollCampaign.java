@@ -71,8 +71,11 @@ final class RollCampaign {
     private void awaitWork() {
         int before = lines(CONFIRMED).size();
         awaitUntil("messages", () -> lines(CONFIRMED).size() > before + 2_000);
-        awaitUntil("all partitions", () -> IntStream.range(0, PARTITIONS)
-                .allMatch(partition -> Files.exists(folder.resolve(RUNNING).resolve("partition-" + partition))));
+        awaitUntil(
+                "all partitions",
+                () -> IntStream.range(0, PARTITIONS)
+                        .allMatch(partition ->
+                                Files.exists(folder.resolve(RUNNING).resolve("partition-" + partition))));
     }
 
     private List<String> lines(String file) {

@@ -36,8 +36,9 @@ final class CallsTest {
         fill("lock.renew", 10);
 
         assertThatThrownBy(() -> calls.add(request("lock.renew")))
-                .isInstanceOfSatisfying(OperationFailure.class, refused -> assertThat(refused.code())
-                        .isEqualTo(ErrorCode.TOO_MANY))
+                .isInstanceOfSatisfying(
+                        OperationFailure.class,
+                        refused -> assertThat(refused.code()).isEqualTo(ErrorCode.TOO_MANY))
                 .hasMessage("calls: 11 in flight (expected: at most 10)");
         assertThat(calls.addUnbounded(request("lock.cancel"))).isEqualTo(11);
     }
@@ -126,8 +127,9 @@ final class CallsTest {
         fill("lock.acquire", 2);
 
         assertThat(calls.removeIf(Request::acquires)).hasSize(4);
-        assertThat(calls.all()).singleElement().satisfies(left -> assertThat(left.getKey())
-                .isEqualTo(3));
+        assertThat(calls.all())
+                .singleElement()
+                .satisfies(left -> assertThat(left.getKey()).isEqualTo(3));
     }
 
     @Test

@@ -93,9 +93,14 @@ final class JavaScriptClientIT {
             }
         }
 
-        assertThat(naming).isNotEmpty().allSatisfy(text -> assertThat(text)
-                .contains("not published", "npm pack src/main/js", name + "-" + manifest.getString("version") + ".tgz")
-                .doesNotContain("npm install " + name));
+        assertThat(naming)
+                .isNotEmpty()
+                .allSatisfy(text -> assertThat(text)
+                        .contains(
+                                "not published",
+                                "npm pack src/main/js",
+                                name + "-" + manifest.getString("version") + ".tgz")
+                        .doesNotContain("npm install " + name));
     }
 
     @Test

@@ -56,8 +56,9 @@ final class OutageIT {
             assertThatThrownBy(() -> client.locks().tryAcquire("early"))
                     .isInstanceOfSatisfying(
                             LockException.class, no -> assertThat(no.code()).isEqualTo("unavailable"));
-            TestCluster.awaitUntil("the warning", () -> !warnings.with("the client keeps trying")
-                    .isEmpty());
+            TestCluster.awaitUntil(
+                    "the warning",
+                    () -> !warnings.with("the client keeps trying").isEmpty());
 
             member.refuse(0);
 

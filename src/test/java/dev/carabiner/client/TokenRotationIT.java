@@ -67,9 +67,10 @@ final class TokenRotationIT {
         cluster.member(2).close();
         TestCluster.awaitUntil("no quorum", () -> client.checkHealth().reason().startsWith("no quorum"));
         // While the client tries the two dead members, it has no member that could tell it so.
-        TestCluster.awaitUntil("an acquire that names the quorum", () -> String.valueOf(
-                        catchThrowable(() -> client.locks().acquire("other", LockOptions.defaults())))
-                .contains(": other: no quorum"));
+        TestCluster.awaitUntil(
+                "an acquire that names the quorum",
+                () -> String.valueOf(catchThrowable(() -> client.locks().acquire("other", LockOptions.defaults())))
+                        .contains(": other: no quorum"));
         cluster.start(1);
         awaitHealth(client, ClientHealth.Status.UP);
     }

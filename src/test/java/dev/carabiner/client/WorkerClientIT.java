@@ -37,13 +37,14 @@ final class WorkerClientIT {
 
         @Override
         public Future<?> start() {
-            return CarabinerClient.connect(vertx, options).compose(client -> client.locks()
-                    .withLock("worker", LockOptions.defaults().withTtl(Duration.ofSeconds(5)), lease -> {
-                        block(Duration.ofSeconds(6));
-                        heldAfterwards.complete(Context.isOnWorkerThread() && lease.isHeld());
-                        return lease.renew();
-                    })
-                    .onComplete(done -> toldOnWorker.complete(Context.isOnWorkerThread())));
+            return CarabinerClient.connect(vertx, options)
+                    .compose(client -> client.locks()
+                            .withLock("worker", LockOptions.defaults().withTtl(Duration.ofSeconds(5)), lease -> {
+                                block(Duration.ofSeconds(6));
+                                heldAfterwards.complete(Context.isOnWorkerThread() && lease.isHeld());
+                                return lease.renew();
+                            })
+                            .onComplete(done -> toldOnWorker.complete(Context.isOnWorkerThread())));
         }
 
         private static void block(Duration time) {

@@ -155,8 +155,9 @@ final class ManifestIT {
     private Map<String, String> members() {
         return pods.call(0, "/v1/members").getJsonArray("members").stream()
                 .map(JsonObject.class::cast)
-                .collect(Collectors.toMap(member -> member.getString("name"), member -> member.getString("address")
-                        .replaceAll(":\\d+$", "")));
+                .collect(Collectors.toMap(
+                        member -> member.getString("name"),
+                        member -> member.getString("address").replaceAll(":\\d+$", "")));
     }
 
     /** Starts one pod of the page's Deployment. Its Hazelcast stays alone, on loopback. */
@@ -195,9 +196,10 @@ final class ManifestIT {
                     .buildClustered()
                     .await();
             long count = vertx.sharedData()
-                    .withLock("orders", TestJvm.TIMEOUT.toMillis(), () -> vertx.sharedData()
-                            .getCounter("orders")
-                            .compose(Counter::incrementAndGet))
+                    .withLock(
+                            "orders",
+                            TestJvm.TIMEOUT.toMillis(),
+                            () -> vertx.sharedData().getCounter("orders").compose(Counter::incrementAndGet))
                     .await();
             System.out.println("counted " + count);
         }

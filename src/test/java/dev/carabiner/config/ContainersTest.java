@@ -60,9 +60,11 @@ class ContainersTest {
     @Test
     void compose_opensGatewaysToThisHostAlone_andNothingElse() throws IOException {
         int gateway = CarabinerOptions.defaults().http().port().orElseThrow().number();
-        assertThat(services().values()).allSatisfy(service -> assertThat((List<String>) service.get("ports"))
-                .singleElement()
-                .satisfies(port -> assertThat(port).startsWith("127.0.0.1:").endsWith(":" + gateway)));
+        assertThat(services().values())
+                .allSatisfy(service -> assertThat((List<String>) service.get("ports"))
+                        .singleElement()
+                        .satisfies(port ->
+                                assertThat(port).startsWith("127.0.0.1:").endsWith(":" + gateway)));
     }
 
     @Test
@@ -108,8 +110,9 @@ class ContainersTest {
                 .map(line -> line.substring(1))
                 .toList();
 
-        assertThat(copied).isNotEmpty().allSatisfy(path -> assertThat(Path.of(path))
-                .exists());
+        assertThat(copied)
+                .isNotEmpty()
+                .allSatisfy(path -> assertThat(Path.of(path)).exists());
         assertThat(sent).containsExactlyInAnyOrderElementsOf(copied);
         assertThat(Files.readString(Path.of("pom.xml"))).contains("<finalName>carabiner</finalName>");
         assertThat(recipe).contains("/build/target/carabiner.jar", "EXPOSE 8080");
@@ -160,8 +163,9 @@ class ContainersTest {
 
     private static Map<String, String> environment(Map<String, Object> service) {
         return ((Map<String, Object>) Objects.requireNonNull(service.get("environment")))
-                .entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, entry -> entry.getValue()
-                        .toString()));
+                .entrySet().stream()
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey, entry -> entry.getValue().toString()));
     }
 
     private static List<String> variables() {

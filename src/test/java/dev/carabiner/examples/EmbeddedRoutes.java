@@ -29,9 +29,10 @@ public final class EmbeddedRoutes extends VerticleBase {
         Router router = Router.router(vertx);
         router.get("/").handler(context -> context.end("the application"));
         router.route("/coordination/*").handler(authentication);
-        router.route("/coordination/*").subRouter(carabiner.router(context -> Optional.ofNullable(context.user())
-                .map(user ->
-                        Identity.of(user.subject(), "lock:read", "ring:read", "lock:write:" + user.subject() + "/"))));
+        router.route("/coordination/*")
+                .subRouter(carabiner.router(context -> Optional.ofNullable(context.user())
+                        .map(user -> Identity.of(
+                                user.subject(), "lock:read", "ring:read", "lock:write:" + user.subject() + "/"))));
         return vertx.createHttpServer().requestHandler(router).listen(port, "127.0.0.1");
     }
 }

@@ -55,8 +55,10 @@ final class ExamplesIT {
         }
         TestCluster.awaitUntil("ten runs", () -> terms.size() >= 10);
         assertThat(terms).containsOnly(terms.element());
-        TestCluster.awaitUntil("one says so", () -> deployments.stream()
-                .anyMatch(deployment -> deployment.leadership().isPresent()));
+        TestCluster.awaitUntil(
+                "one says so",
+                () -> deployments.stream()
+                        .anyMatch(deployment -> deployment.leadership().isPresent()));
         SingletonDeployment runsIt =
                 deployments.get(0).leadership().isPresent() ? deployments.get(0) : deployments.get(1);
         runsIt.close().await(60, TimeUnit.SECONDS);

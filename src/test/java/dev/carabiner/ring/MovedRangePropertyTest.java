@@ -120,13 +120,15 @@ class MovedRangePropertyTest {
             double weights = members.stream().mapToDouble(RingMember::weight).sum();
             assertThat(share * weights / member.weight())
                     .isBetween(balance.minToMean() - 1e-9, balance.maxToMean() + 1e-9);
-            member.zone().ifPresent(zone -> assertThat(balance.zones().getOrDefault(zone, -1.0))
-                    .isCloseTo(
-                            members.stream()
-                                    .filter(other -> other.zone().equals(member.zone()))
-                                    .mapToDouble(other -> balance.members().getOrDefault(other.name(), -1.0))
-                                    .sum(),
-                            within(1e-12)));
+            member.zone()
+                    .ifPresent(zone -> assertThat(balance.zones().getOrDefault(zone, -1.0))
+                            .isCloseTo(
+                                    members.stream()
+                                            .filter(other -> other.zone().equals(member.zone()))
+                                            .mapToDouble(
+                                                    other -> balance.members().getOrDefault(other.name(), -1.0))
+                                            .sum(),
+                                    within(1e-12)));
         }
     }
 }

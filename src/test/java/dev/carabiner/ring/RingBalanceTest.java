@@ -52,10 +52,11 @@ class RingBalanceTest {
                 .toList();
         assertThat(draws.stream().mapToDouble(RingBalance::maxToMean).average()).hasValueCloseTo(max, within(0.02));
         assertThat(draws.stream().mapToDouble(RingBalance::minToMean).average()).hasValueCloseTo(min, within(0.02));
-        assertThat(draws).allSatisfy(balance -> assertThat(balance.members().values().stream()
-                        .mapToDouble(share -> share)
-                        .sum())
-                .isCloseTo(1, within(1e-12)));
+        assertThat(draws)
+                .allSatisfy(balance -> assertThat(balance.members().values().stream()
+                                .mapToDouble(share -> share)
+                                .sum())
+                        .isCloseTo(1, within(1e-12)));
     }
 
     /**

@@ -49,8 +49,9 @@ class SeedRingTest {
         }
         HashRing ring = grown;
         assertThat(ring.digest()).isEqualTo(seed.ring().digest());
-        assertThat(seed.keys()).allSatisfy(key -> assertThat(names(ring.replicas(key.key(), 3)))
-                .isEqualTo(key.replicas()));
+        assertThat(seed.keys())
+                .allSatisfy(
+                        key -> assertThat(names(ring.replicas(key.key(), 3))).isEqualTo(key.replicas()));
     }
 
     static Stream<SeedCase> cases() throws IOException {

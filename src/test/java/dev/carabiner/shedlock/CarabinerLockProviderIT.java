@@ -244,8 +244,9 @@ final class CarabinerLockProviderIT {
 
         // On a busy machine, so short a lease can end before it arrives.
         assertThat(catchThrowable(() -> take(ZERO, ZERO).unlock()))
-                .satisfiesAnyOf(none -> assertThat(none).isNull(), late -> assertThat(late)
-                        .hasMessageFindingMatch("ended before|longer than the time to live"));
+                .satisfiesAnyOf(
+                        none -> assertThat(none).isNull(),
+                        late -> assertThat(late).hasMessageFindingMatch("ended before|longer than the time to live"));
     }
 
     @Test

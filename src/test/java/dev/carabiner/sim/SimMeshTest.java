@@ -100,9 +100,11 @@ final class SimMeshTest {
     private void storm(Random random) {
         mesh.faults(random.nextDouble() * 0.05, Integer.MAX_VALUE);
         for (int i = 0; i < 200; i++) {
-            members.stream().filter(member -> !member.isPaused()).forEach(member -> ways.stream()
-                    .filter(way -> way.from.equals(member.name()))
-                    .forEach(way -> member.run(() -> way.sendAll(random.nextInt(4)))));
+            members.stream()
+                    .filter(member -> !member.isPaused())
+                    .forEach(member -> ways.stream()
+                            .filter(way -> way.from.equals(member.name()))
+                            .forEach(way -> member.run(() -> way.sendAll(random.nextInt(4)))));
             strike(random.nextInt(30), members.get(random.nextInt(2)));
             scheduler.runFor(scheduler.between(Duration.ZERO, Duration.ofMillis(100)));
         }

@@ -80,17 +80,19 @@ class PagesTest {
             Path folder = page.path().toAbsolutePath().getParent();
             assertThat(page.links()).as(page.toString()).allMatch(link -> Files.exists(folder.resolve(link)));
             assertThat(page.hasBrokenTable()).as(page.toString()).isFalse();
-            assertThat(page.blocks()).as(page.toString()).noneMatch(block -> block.language()
-                    .isEmpty());
+            assertThat(page.blocks())
+                    .as(page.toString())
+                    .noneMatch(block -> block.language().isEmpty());
         });
     }
 
     @Test
     void pages_linkToSectionsThatExist() {
         assertThat(Page.named("README").sectionLinks()).isNotEmpty();
-        assertThat(Page.all().stream().flatMap(page -> page.sectionLinks().stream()
-                        .filter(link -> !page.resolves(link))
-                        .map(link -> page + ": " + link)))
+        assertThat(Page.all().stream()
+                        .flatMap(page -> page.sectionLinks().stream()
+                                .filter(link -> !page.resolves(link))
+                                .map(link -> page + ": " + link)))
                 .isEmpty();
     }
 
@@ -111,8 +113,9 @@ class PagesTest {
                 .matcher(statuses)
                 .results()
                 .toList();
-        assertThat(found).hasSizeGreaterThan(5).allSatisfy(status -> assertThat(page)
-                .contains("\n| " + status.group(1) + " |"));
+        assertThat(found)
+                .hasSizeGreaterThan(5)
+                .allSatisfy(status -> assertThat(page).contains("\n| " + status.group(1) + " |"));
     }
 
     /**

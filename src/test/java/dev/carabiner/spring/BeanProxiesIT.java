@@ -157,12 +157,17 @@ final class BeanProxiesIT {
         return Stream.of(
                 bean("a frozen proxy", frozen.getProxy()),
                 bean("an opaque proxy", opaque.getProxy()),
-                Named.of("a wrapped bean", runner -> runner.withBean(Wrapper.class)
-                        .withBean("job", Job.class)),
-                Named.of("a wrapped prototype", runner -> runner.withBean(Wrapper.class)
-                        .withBean("job", Job.class, Job::new, bean -> bean.setScope("prototype"))),
-                Named.of("a bean from before the post-processors", runner -> runner.withBean("job", Job.class)
-                        .withBean(BeanFactoryPostProcessor.class, () -> needsTheJob)),
+                Named.of(
+                        "a wrapped bean",
+                        runner -> runner.withBean(Wrapper.class).withBean("job", Job.class)),
+                Named.of(
+                        "a wrapped prototype",
+                        runner -> runner.withBean(Wrapper.class)
+                                .withBean("job", Job.class, Job::new, bean -> bean.setScope("prototype"))),
+                Named.of(
+                        "a bean from before the post-processors",
+                        runner -> runner.withBean("job", Job.class)
+                                .withBean(BeanFactoryPostProcessor.class, () -> needsTheJob)),
                 Named.of(
                         "a registered object",
                         runner -> runner.withInitializer(

@@ -150,9 +150,10 @@ final class ConfigurationTest {
         Files.writeString(folder.resolve("own.key"), own.key());
         String given = value.startsWith("own.") ? folder.resolve(value).toString() : value;
 
-        WITH_CLIENT.withPropertyValues("carabiner.client." + name + "=" + given).run(context -> assertThat(context)
-                .getFailure()
-                .hasMessageContaining("carabiner.client." + refused + ": "));
+        WITH_CLIENT
+                .withPropertyValues("carabiner.client." + name + "=" + given)
+                .run(context ->
+                        assertThat(context).getFailure().hasMessageContaining("carabiner.client." + refused + ": "));
     }
 
     @Test
@@ -163,10 +164,11 @@ final class ConfigurationTest {
         withFile.run(context -> assertThat(context)
                 .getFailure()
                 .hasMessageContaining("carabiner.client.credential-file: " + absent + " (expected: "));
-        withFile.withPropertyValues("carabiner.client.credential=s3cret").run(context -> assertThat(context)
-                .getFailure()
-                .hasMessageContaining("(not shown) (expected: none with carabiner.client.credential-file)")
-                .hasMessageNotContaining("s3cret"));
+        withFile.withPropertyValues("carabiner.client.credential=s3cret")
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .hasMessageContaining("(not shown) (expected: none with carabiner.client.credential-file)")
+                        .hasMessageNotContaining("s3cret"));
     }
 
     @Test

@@ -94,8 +94,9 @@ final class OpenInViewIT {
 
         assertThat(rows.balance(id)).isEqualTo(3);
         assertThat(warnings.with("spring.jpa.open-in-view=false"))
-                .satisfiesExactly(first -> assertThat(first).contains("Bank.deposit: "), second -> assertThat(second)
-                        .contains("Bank.depositInto: "));
+                .satisfiesExactly(
+                        first -> assertThat(first).contains("Bank.deposit: "),
+                        second -> assertThat(second).contains("Bank.depositInto: "));
     }
 
     /** Waiters that keep the connections of the pool starve the holder, and then time out. */

@@ -61,17 +61,20 @@ final class PlaceholdersIT {
 
     @Test
     void name_withoutADefault_comesFromTheConfigurer() {
-        withConfigurer().withBean(WithoutDefaults.class).run(context -> assertThat(
-                        context.getBean(WithoutDefaults.class).run())
-                .isEqualTo("configured/a"));
+        withConfigurer()
+                .withBean(WithoutDefaults.class)
+                .run(context ->
+                        assertThat(context.getBean(WithoutDefaults.class).run()).isEqualTo("configured/a"));
     }
 
     @Test
     void name_withADefault_staysThatOfOlderProcesses_withAWarning() {
         try (Warnings warnings = Warnings.open()) {
-            withConfigurer().withBean(WithDefaults.class).run(context -> assertThat(
-                            context.getBean(WithDefaults.class).run())
-                    .isEqualTo("default/a"));
+            withConfigurer()
+                    .withBean(WithDefaults.class)
+                    .run(context -> assertThat(
+                                    context.getBean(WithDefaults.class).run())
+                            .isEqualTo("default/a"));
 
             assertThat(warnings.with("WithDefaults.run"))
                     .singleElement()

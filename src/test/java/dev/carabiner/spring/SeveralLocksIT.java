@@ -135,9 +135,10 @@ final class SeveralLocksIT {
     /** Processes of 0.5.0 take that one alone. */
     @Test
     void annotationThatSpringFindsFirst_isNeverReplaced(ThreeMembers members) {
-        Contexts.with(members).withBean(Heir.class).run(other -> assertThat(
-                        other.getBean(Heir.class).overridden(() -> held("audit", "bill")))
-                .containsExactly("audit", "bill"));
+        Contexts.with(members)
+                .withBean(Heir.class)
+                .run(other -> assertThat(other.getBean(Heir.class).overridden(() -> held("audit", "bill")))
+                        .containsExactly("audit", "bill"));
     }
 
     /** Java's own order of strings would put the emoji first. */

@@ -60,9 +60,10 @@ final class StartTest {
 
     @Test
     void retryInsideTheTransaction_failsTheStart() {
-        WITH_MOCK.withUserConfiguration(WrongOrder.class).withBean(Plain.class).run(context -> assertThat(context)
-                .getFailure()
-                .hasMessageContaining("runs inside the transaction"));
+        WITH_MOCK
+                .withUserConfiguration(WrongOrder.class)
+                .withBean(Plain.class)
+                .run(context -> assertThat(context).getFailure().hasMessageContaining("runs inside the transaction"));
     }
 
     @Test
@@ -75,9 +76,11 @@ final class StartTest {
 
     @Test
     void call_withAnUnstubbedMock_namesTheStub_alsoThroughACircularReference() {
-        WITH_MOCK.withAllowCircularReferences(true).withBean(Circular.class).run(context -> assertThatThrownBy(
-                        context.getBean(Circular.class)::runOnSelf)
-                .hasMessageStartingWith("BlockingLocks.asLock(name, options): null"));
+        WITH_MOCK
+                .withAllowCircularReferences(true)
+                .withBean(Circular.class)
+                .run(context -> assertThatThrownBy(context.getBean(Circular.class)::runOnSelf)
+                        .hasMessageStartingWith("BlockingLocks.asLock(name, options): null"));
     }
 
     @Test
@@ -85,9 +88,12 @@ final class StartTest {
         WITH_MOCK
                 .withBean(Plain.class, Plain::new, bean -> bean.setInitMethodName("run"))
                 .run(context -> assertThat(context).getFailure().hasMessageContaining("lifecycle callback"));
-        WITH_MOCK.withAllowCircularReferences(true).withBean(CircularJob.class).run(context -> assertThat(context)
-                .getFailure()
-                .hasStackTraceContaining("@Scheduled in a bean with a circular"));
+        WITH_MOCK
+                .withAllowCircularReferences(true)
+                .withBean(CircularJob.class)
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .hasStackTraceContaining("@Scheduled in a bean with a circular"));
     }
 
     @Test

@@ -60,12 +60,11 @@ record KeyReader(Vertx vertx, List<String> allowed) {
                     "a private key (expected: the public key; anyone who has the private key can issue tokens)");
         }
         JsonObject key = type.equals("RSA") ? withoutCertificate(listed) : listed;
-        Optional<String> weakness =
-                switch (type) {
-                    case "RSA" -> weakness(new BigInteger(1, bytes(key, "n"))).or(() -> expiry(listed));
-                    case "oct" -> weakness(bytes(key, "k").length, algorithms);
-                    default -> Optional.empty();
-                };
+        Optional<String> weakness = switch (type) {
+            case "RSA" -> weakness(new BigInteger(1, bytes(key, "n"))).or(() -> expiry(listed));
+            case "oct" -> weakness(bytes(key, "k").length, algorithms);
+            default -> Optional.empty();
+        };
         Optional<String> id = key.getValue("kid") instanceof String kid ? Optional.of(kid) : Optional.empty();
         Function<String, JWTAuthOptions> binding = algorithm -> {
             JsonObject bound = key.copy().put("alg", algorithm);
@@ -85,13 +84,11 @@ record KeyReader(Vertx vertx, List<String> allowed) {
     }
 
     Read pem(PemBlock block) {
-        PublicKey key =
-                switch (block.type()) {
-                    case "PUBLIC KEY" -> publicKey(block.body());
-                    case "CERTIFICATE" -> certificate(block.body()).getPublicKey();
-                    default ->
-                        throw new IllegalArgumentException(block.type() + " (expected: PUBLIC KEY or CERTIFICATE)");
-                };
+        PublicKey key = switch (block.type()) {
+            case "PUBLIC KEY" -> publicKey(block.body());
+            case "CERTIFICATE" -> certificate(block.body()).getPublicKey();
+            default -> throw new IllegalArgumentException(block.type() + " (expected: PUBLIC KEY or CERTIFICATE)");
+        };
         List<String> algorithms = algorithmsOf(key.getAlgorithm());
         if (algorithms.isEmpty()) {
             throw new IllegalArgumentException(
@@ -111,14 +108,13 @@ record KeyReader(Vertx vertx, List<String> allowed) {
 
     /** @param type as a JWK or the JDK names it */
     private List<String> algorithmsOf(String type) {
-        String fitting =
-                switch (type) {
-                    case "RSA" -> "[RP]S.*";
-                    case "EC" -> "ES.*";
-                    case "OKP", "EdDSA" -> "EdDSA";
-                    case "oct" -> "HS.*";
-                    default -> "";
-                };
+        String fitting = switch (type) {
+            case "RSA" -> "[RP]S.*";
+            case "EC" -> "ES.*";
+            case "OKP", "EdDSA" -> "EdDSA";
+            case "oct" -> "HS.*";
+            default -> "";
+        };
         return allowed.stream().filter(algorithm -> algorithm.matches(fitting)).toList();
     }
 

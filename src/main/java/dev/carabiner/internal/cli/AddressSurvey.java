@@ -96,8 +96,9 @@ final class AddressSurvey {
     }
 
     private static List<String> describe(List<Answer> answers) {
-        boolean agree = answers.stream().allMatch(one -> answers.stream()
-                .allMatch(other -> one.cluster().matches(other.cluster())));
+        boolean agree = answers.stream()
+                .allMatch(
+                        one -> answers.stream().allMatch(other -> one.cluster().matches(other.cluster())));
         if (agree) {
             return List.of();
         }

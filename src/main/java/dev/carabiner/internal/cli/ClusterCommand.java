@@ -61,8 +61,12 @@ final class ClusterCommand implements Callable<Integer> {
         if (survivor.isPresent()) {
             JsonObject args = new JsonObject().put("member", survivor.get());
             reason.ifPresent(text -> args.put("reason", text));
-            return flags.ask(terminal, "cluster.beginAnew", args, response -> terminal.out()
-                    .println("begun anew as group " + TextTable.printable(response.getString("group"))));
+            return flags.ask(
+                    terminal,
+                    "cluster.beginAnew",
+                    args,
+                    response -> terminal.out()
+                            .println("begun anew as group " + TextTable.printable(response.getString("group"))));
         }
         return flags.runWithVertx(terminal, vertx -> client -> {
             Future<List<String>> warning = AddressSurvey.warning(vertx, flags.options(terminal));
@@ -133,9 +137,10 @@ final class ClusterCommand implements Callable<Integer> {
 
     /** Says nothing if no member has a priority. */
     static Optional<String> priorities(JsonObject raft) {
-        return Optional.ofNullable(raft.getJsonObject("priorities")).map(priorities -> priorities.stream()
-                .map(each -> each.getKey() + " has " + each.getValue() + " and " + role(raft, each.getKey()))
-                .collect(Collectors.joining(", ", "priority: ", "")));
+        return Optional.ofNullable(raft.getJsonObject("priorities"))
+                .map(priorities -> priorities.stream()
+                        .map(each -> each.getKey() + " has " + each.getValue() + " and " + role(raft, each.getKey()))
+                        .collect(Collectors.joining(", ", "priority: ", "")));
     }
 
     private static String role(JsonObject raft, String member) {

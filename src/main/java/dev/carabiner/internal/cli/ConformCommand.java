@@ -133,8 +133,9 @@ final class ConformCommand implements Callable<Integer> {
                             table.add(one.rule().name(), one.word(), one.rule().summary()));
             table.print(terminal.out());
             result.verdicts().forEach(this::explain);
-            result.warnings().forEach(one -> terminal.out()
-                    .println("warning in " + one.scenario() + ": " + TextTable.printable(one.what())));
+            result.warnings()
+                    .forEach(one -> terminal.out()
+                            .println("warning in " + one.scenario() + ": " + TextTable.printable(one.what())));
             result.omitted()
                     .forEach(name -> terminal.out().println("not judged, because this machine is too busy: " + name));
         }
@@ -143,8 +144,10 @@ final class ConformCommand implements Callable<Integer> {
 
     private void explain(RuleVerdict verdict) {
         List<RuleVerdict.Breach> breaches = verdict.breaches();
-        breaches.stream().limit(SHOWN).forEach(one -> terminal.out()
-                .println(verdict.rule() + " in " + one.scenario() + ": " + TextTable.printable(one.what())));
+        breaches.stream()
+                .limit(SHOWN)
+                .forEach(one -> terminal.out()
+                        .println(verdict.rule() + " in " + one.scenario() + ": " + TextTable.printable(one.what())));
         if (breaches.size() > SHOWN) {
             terminal.out().println(verdict.rule() + " in " + (breaches.size() - SHOWN) + " more (--json has all)");
         }

@@ -53,9 +53,10 @@ final class DeadlocksCommand implements Callable<Integer> {
                     .forEach(command -> terminal.out().println("  " + TextTable.printable(command.toString())));
             terminal.out().println();
         });
-        response.getJsonArray("silent").forEach(member -> terminal.out()
-                .println("May be incomplete: the member " + TextTable.printable(member.toString())
-                        + " did not respond."));
+        response.getJsonArray("silent")
+                .forEach(member -> terminal.out()
+                        .println("May be incomplete: the member " + TextTable.printable(member.toString())
+                                + " did not respond."));
     }
 
     private static String heldBy(JsonObject wait) {

@@ -29,7 +29,10 @@ final class DrainCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        return flags.ask(terminal, "members.drain", new JsonObject().put("name", name), response -> terminal.out()
-                .println("drained " + TextTable.printable(name)));
+        return flags.ask(
+                terminal,
+                "members.drain",
+                new JsonObject().put("name", name),
+                response -> terminal.out().println("drained " + TextTable.printable(name)));
     }
 }

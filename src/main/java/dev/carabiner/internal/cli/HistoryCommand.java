@@ -58,9 +58,11 @@ final class HistoryCommand implements Callable<Integer> {
         Documents.each(response, "leases")
                 .filter(lease -> lease.containsKey("broken"))
                 .forEach(lease -> terminal.out().println(TextTable.printable(whoBroke(lease))));
-        Documents.each(response, "incomplete").forEach(gap -> terminal.out()
-                .println("May be incomplete" + (gap.containsKey("until") ? " until " + gap.getString("until") : "")
-                        + ": " + TextTable.printable(gap.getString("message")) + "."));
+        Documents.each(response, "incomplete")
+                .forEach(gap -> terminal.out()
+                        .println("May be incomplete"
+                                + (gap.containsKey("until") ? " until " + gap.getString("until") : "") + ": "
+                                + TextTable.printable(gap.getString("message")) + "."));
     }
 
     private static String whoBroke(JsonObject lease) {

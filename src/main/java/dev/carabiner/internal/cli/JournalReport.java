@@ -41,9 +41,10 @@ record JournalReport(JournalContent content, long bytes, Optional<Long> damagedB
 
     JsonObject toJson() {
         JsonObject json = new JsonObject();
-        content.head().ifPresent(head -> json.put("id", head.id())
-                .put("name", head.name())
-                .put("settings", new JsonObject(new TreeMap<String, Object>(head.settings()))));
+        content.head()
+                .ifPresent(head -> json.put("id", head.id())
+                        .put("name", head.name())
+                        .put("settings", new JsonObject(new TreeMap<String, Object>(head.settings()))));
         format().ifPresent(format -> json.put("format", format));
         json.put("bytes", bytes);
         content.damage().ifPresentOrElse(damage -> json.put("damage", damage), () -> addState(json));
@@ -93,9 +94,10 @@ record JournalReport(JournalContent content, long bytes, Optional<Long> damagedB
     }
 
     private void addState(JsonObject json) {
-        content.generation().ifPresent(generation -> json.put("group", generation.group())
-                .put("generation", generation.age())
-                .put("voters", voters(generation)));
+        content.generation()
+                .ifPresent(generation -> json.put("group", generation.group())
+                        .put("generation", generation.age())
+                        .put("voters", voters(generation)));
         json.put("seat", content.hasSeat());
         if (content.hasSeat()) {
             json.put("term", content.term()).put("entries", content.entries());

@@ -44,9 +44,11 @@ public final class EntityHost implements PartitionHandler {
 
     @Override
     public Future<Void> start(int number, Lease lease) {
-        HostedPartition partition = new HostedPartition(lease, pool, () -> ++lastOpening, () -> pool.ports
-                .whileBlocked()
-                .accept(this::isElsewhere));
+        HostedPartition partition = new HostedPartition(
+                lease,
+                pool,
+                () -> ++lastOpening,
+                () -> pool.ports.whileBlocked().accept(this::isElsewhere));
         partitions.put(number, partition);
         pool.partitionsAre(partitions.size());
         lease.lost().onComplete(lost -> pool.ports.context().accept(partition::checkLease));

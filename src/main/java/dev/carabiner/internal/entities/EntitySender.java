@@ -118,8 +118,10 @@ public final class EntitySender {
 
     public EntitySender(Ports ports) {
         this.ports = ports;
-        this.routes = new EntityRoutes(ports, () -> !withoutRoute.isEmpty(), () -> List.copyOf(withoutRoute)
-                .forEach(this::flush));
+        this.routes = new EntityRoutes(
+                ports,
+                () -> !withoutRoute.isEmpty(),
+                () -> List.copyOf(withoutRoute).forEach(this::flush));
     }
 
     /** Sends a message. Refuses it if it must wait and {@code maxWaiting} messages already do. */

@@ -110,10 +110,11 @@ public final class TrustedProxies {
         }
         List<String> hops = values(headers, "X-Forwarded-For");
         return hops.isEmpty()
-                || !hops.stream().allMatch(hop -> address(hop)
-                        .map(NetUtil::createInetAddressFromIpAddressString)
-                        .filter(InetAddress::isLoopbackAddress)
-                        .isPresent());
+                || !hops.stream()
+                        .allMatch(hop -> address(hop)
+                                .map(NetUtil::createInetAddressFromIpAddressString)
+                                .filter(InetAddress::isLoopbackAddress)
+                                .isPresent());
     }
 
     /**

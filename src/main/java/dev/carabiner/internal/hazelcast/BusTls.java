@@ -151,8 +151,11 @@ final class BusTls {
         own.ifPresent(ours -> {
             Vertx vertx = context.owner();
             EventBusEnds bus = EventBusEnds.of(vertx.eventBus());
-            CertificateWatch certificates =
-                    new CertificateWatch(vertx, ours.files, ours.identity, fresh -> Future.succeededFuture()
+            CertificateWatch certificates = new CertificateWatch(
+                    vertx,
+                    ours.files,
+                    ours.identity,
+                    fresh -> Future.succeededFuture()
                             .compose(now -> prepare.apply(Own.of(ours.files, fresh)))
                             .compose(bus::secure));
             context.runOnContext(here -> {

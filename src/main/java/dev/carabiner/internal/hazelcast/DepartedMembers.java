@@ -59,10 +59,12 @@ final class DepartedMembers {
     }
 
     private static boolean mayBeListed(Mesh mesh) {
-        return mesh.connected().stream().anyMatch(id -> mesh.helloOf(id)
-                .map(hello -> List.of(hello.notices().getOrDefault(NOTICE, "").split(",", -1)))
-                .map(addresses -> addresses.contains(mesh.address().toString()))
-                .orElse(true));
+        return mesh.connected().stream()
+                .anyMatch(id -> mesh.helloOf(id)
+                        .map(hello ->
+                                List.of(hello.notices().getOrDefault(NOTICE, "").split(",", -1)))
+                        .map(addresses -> addresses.contains(mesh.address().toString()))
+                        .orElse(true));
     }
 
     private void tick() {

@@ -56,9 +56,10 @@ record HazelcastFile(URL url, Config config) {
 
     /** Returns where the application has a configuration, without parsing it. */
     static Optional<String> location() {
-        return Optional.ofNullable(System.getProperty(PROPERTY)).or(() -> resource(RESOURCE, contextLoader())
-                .or(() -> ownDefault(contextLoader()))
-                .map(URL::toString));
+        return Optional.ofNullable(System.getProperty(PROPERTY))
+                .or(() -> resource(RESOURCE, contextLoader())
+                        .or(() -> ownDefault(contextLoader()))
+                        .map(URL::toString));
     }
 
     /**

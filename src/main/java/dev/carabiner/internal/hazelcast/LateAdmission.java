@@ -39,11 +39,12 @@ final class LateAdmission {
     Future<Void> check() {
         List<Future<Optional<String>>> differences =
                 metadata.others().stream().map(this::difference).toList();
-        return Future.all(differences).compose(all -> differences.stream()
-                .flatMap(difference -> difference.result().stream())
-                .findFirst()
-                .map(refusal -> Future.<Void>failedFuture(new IllegalStateException(refusal)))
-                .orElseGet(Future::succeededFuture));
+        return Future.all(differences)
+                .compose(all -> differences.stream()
+                        .flatMap(difference -> difference.result().stream())
+                        .findFirst()
+                        .map(refusal -> Future.<Void>failedFuture(new IllegalStateException(refusal)))
+                        .orElseGet(Future::succeededFuture));
     }
 
     private Future<Optional<String>> difference(Member other) {
@@ -51,8 +52,9 @@ final class LateAdmission {
             // Between two members with attributes, MemberAdmission has decided.
             return Future.succeededFuture(hasAttributes() ? Optional.empty() : settings.refusal(List.of(other)));
         }
-        return metadata.read(other).map(found -> found.map(published -> published.getJsonObject(SETTINGS))
-                .flatMap(theirs -> settings.difference(other, theirs::getString)));
+        return metadata.read(other)
+                .map(found -> found.map(published -> published.getJsonObject(SETTINGS))
+                        .flatMap(theirs -> settings.difference(other, theirs::getString)));
     }
 
     private boolean hasAttributes() {

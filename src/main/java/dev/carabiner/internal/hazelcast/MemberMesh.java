@@ -170,12 +170,15 @@ final class MemberMesh {
         BooleanSupplier searched =
                 () -> (mesh.hasSearched() && silentMember(mesh).isEmpty())
                         || System.nanoTime() - sinceNanos > SILENCE_TIMEOUT.toNanos();
-        return CallerPromise.call(vertx, mesh.context(), () -> Polls.until(vertx, searched)
-                .compose(over -> memberWith(vertx, SharedSettings.ONLY_VOTER))
-                .compose(first -> first.map(name -> SharedSettings.secondVoter("the member " + name))
-                        .or(() -> silentMember(mesh).map(MemberMesh::mayBeVoter))
-                        .map(refusal -> Future.<Void>failedFuture(new IllegalStateException(refusal)))
-                        .orElseGet(Future::succeededFuture)));
+        return CallerPromise.call(
+                vertx,
+                mesh.context(),
+                () -> Polls.until(vertx, searched)
+                        .compose(over -> memberWith(vertx, SharedSettings.ONLY_VOTER))
+                        .compose(first -> first.map(name -> SharedSettings.secondVoter("the member " + name))
+                                .or(() -> silentMember(mesh).map(MemberMesh::mayBeVoter))
+                                .map(refusal -> Future.<Void>failedFuture(new IllegalStateException(refusal)))
+                                .orElseGet(Future::succeededFuture)));
     }
 
     /** Only the default ports count. Beside another one, Hazelcast or a web server may be just as silent. */

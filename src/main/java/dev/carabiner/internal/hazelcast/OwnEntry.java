@@ -64,7 +64,9 @@ record OwnEntry(CarabinerOptions options, Mesh mesh, String memberId) {
 
     private Future<Void> after(Vertx vertx, BooleanSupplier searched, boolean refusedIfListed, String refusal) {
         return CallerPromise.call(
-                vertx, mesh.context(), () -> Polls.until(vertx, () -> isListed() || searched.getAsBoolean())
+                vertx,
+                mesh.context(),
+                () -> Polls.until(vertx, () -> isListed() || searched.getAsBoolean())
                         .compose(known -> isListed() == refusedIfListed
                                 ? Future.failedFuture(new InvalidOptionException(refusal))
                                 : Future.succeededFuture()));

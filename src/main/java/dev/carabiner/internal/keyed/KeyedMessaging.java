@@ -136,8 +136,10 @@ public final class KeyedMessaging {
     }
 
     private Future<Message<Object>> submit(KeyedRequest request, UnaryOperator<Throwable> translate) {
-        return submit(request, translate, (context, traced, response) -> laneOf(context)
-                .submit(traced, response));
+        return submit(
+                request,
+                translate,
+                (context, traced, response) -> laneOf(context).submit(traced, response));
     }
 
     /** Sends a request. Runs on the caller's context; {@code root} is its {@link Contexts#root}. */

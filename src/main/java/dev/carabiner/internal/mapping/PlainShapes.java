@@ -43,8 +43,9 @@ final class PlainShapes {
     private static final Shape BOOLEAN = same("true or false", json -> json instanceof Boolean ? json : null);
     private static final Shape LONG =
             same("an integer, " + Long.MIN_VALUE + " to " + Long.MAX_VALUE, PlainShapes::whole);
-    private static final Shape INT =
-            same("an integer, " + Integer.MIN_VALUE + " to " + Integer.MAX_VALUE, json -> WholeNumber.of(json)
+    private static final Shape INT = same(
+            "an integer, " + Integer.MIN_VALUE + " to " + Integer.MAX_VALUE,
+            json -> WholeNumber.of(json)
                     .filter(number -> number == number.intValue())
                     .map(Long::intValue)
                     .orElse(null));

@@ -88,8 +88,9 @@ final class StatsReader {
 
     private static Map<String, Boolean> byVoter(RaftStatus status, Function<RaftStatus.Group, List<String>> named) {
         Map<String, Boolean> isNamed = new HashMap<>();
-        status.group().ifPresent(group -> group.names()
-                .forEach(name -> isNamed.put(name, named.apply(group).contains(name))));
+        status.group()
+                .ifPresent(group -> group.names()
+                        .forEach(name -> isNamed.put(name, named.apply(group).contains(name))));
         return isNamed;
     }
 

@@ -71,12 +71,13 @@ record VoterOperations(
         List<String> candidates = status.survivors().isEmpty()
                 ? voters(status)
                 : status.survivors().stream().map(RaftStatus.Survivor::id).toList();
-        return names(status).compose(name -> candidates.stream()
-                .filter(id -> name.apply(id).equals(args.member()))
-                .findFirst()
-                .map(id -> cluster.registers().beginAnew(id).recover(failure -> naming(asked, failure)))
-                .orElseGet(() -> Future.failedFuture(new OperationFailure(
-                        ErrorCode.NOT_FOUND, asked + " (expected: " + expected(status, name) + ")"))));
+        return names(status)
+                .compose(name -> candidates.stream()
+                        .filter(id -> name.apply(id).equals(args.member()))
+                        .findFirst()
+                        .map(id -> cluster.registers().beginAnew(id).recover(failure -> naming(asked, failure)))
+                        .orElseGet(() -> Future.failedFuture(new OperationFailure(
+                                ErrorCode.NOT_FOUND, asked + " (expected: " + expected(status, name) + ")"))));
     }
 
     private <T> Future<T> askMesh(Function<Mesh, T> question) {

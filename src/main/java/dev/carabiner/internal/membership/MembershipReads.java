@@ -99,8 +99,10 @@ final class MembershipReads {
         sending = null;
         inFlight++;
         deadlines
-                .hedged(settings.callTimeout(), "read of the ring register", () -> register.read()
-                        .map(this::take))
+                .hedged(
+                        settings.callTimeout(),
+                        "read of the ring register",
+                        () -> register.read().map(this::take))
                 .onComplete(outcome -> {
                     inFlight--;
                     if (outcome.succeeded()) {

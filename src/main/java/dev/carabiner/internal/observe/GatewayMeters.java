@@ -67,10 +67,12 @@ final class GatewayMeters implements GatewayObserver {
     }
 
     private Meters<ErrorCode, Counter> failuresByCode(String target) {
-        return Meters.forEach(ErrorCode.class, code -> Counter.builder("carabiner.failures")
-                .description("Failed requests, by target (an entity, or the cluster itself) and error code")
-                .tags("target", target, "code", code.label())
-                .register(registry));
+        return Meters.forEach(
+                ErrorCode.class,
+                code -> Counter.builder("carabiner.failures")
+                        .description("Failed requests, by target (an entity, or the cluster itself) and error code")
+                        .tags("target", target, "code", code.label())
+                        .register(registry));
     }
 
     private Timer latency(Op op) {

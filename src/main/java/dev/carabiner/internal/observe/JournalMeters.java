@@ -39,9 +39,10 @@ final class JournalMeters {
         gauge("carabiner.journal.failing", stats -> stats.failing() ? 1 : 0)
                 .description("1 while this member cannot write its journal, and so does not vote")
                 .register(registry);
-        FunctionCounter.builder("carabiner.journal.failures", this, here -> here.seen
-                        .orElse(NOTHING)
-                        .failures())
+        FunctionCounter.builder(
+                        "carabiner.journal.failures",
+                        this,
+                        here -> here.seen.orElse(NOTHING).failures())
                 .description("Failed attempts to keep the state of this member in its journal")
                 .register(registry);
         // Micrometer has no histogram whose buckets are counted elsewhere.

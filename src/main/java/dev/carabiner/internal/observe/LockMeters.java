@@ -36,16 +36,20 @@ final class LockMeters implements LockObserver {
     LockMeters(MeterRegistry registry) {
         granted = timer("carabiner.grant", "Time to acquire a lock that was free", Buckets.RESPONSE)
                 .register(registry);
-        waited = Meters.forEach(WaitEnd.class, end -> timer(
-                        "carabiner.wait",
-                        "Time spent waiting for a lock, by outcome, measured on the caller's member",
-                        Buckets.WAIT)
-                .tag("outcome", end.name().toLowerCase(Locale.ROOT))
-                .register(registry));
-        leaseChanges = Meters.forEach(LockChange.Cause.class, cause -> Counter.builder("carabiner.lease.changes")
-                .description("Lease state changes, by cause, counted on the shard's owner")
-                .tag("cause", cause.label())
-                .register(registry));
+        waited = Meters.forEach(
+                WaitEnd.class,
+                end -> timer(
+                                "carabiner.wait",
+                                "Time spent waiting for a lock, by outcome, measured on the caller's member",
+                                Buckets.WAIT)
+                        .tag("outcome", end.name().toLowerCase(Locale.ROOT))
+                        .register(registry));
+        leaseChanges = Meters.forEach(
+                LockChange.Cause.class,
+                cause -> Counter.builder("carabiner.lease.changes")
+                        .description("Lease state changes, by cause, counted on the shard's owner")
+                        .tag("cause", cause.label())
+                        .register(registry));
         batch = DistributionSummary.builder("carabiner.shard.batch.commands")
                 .description("Commands per shard batch")
                 .serviceLevelObjectives(Buckets.BATCH)

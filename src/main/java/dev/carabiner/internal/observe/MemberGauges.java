@@ -56,8 +56,10 @@ final class MemberGauges {
         this.certificateEnds = MultiGauge.builder("carabiner.certificate.expiry.timestamp.seconds")
                 .description("When a certificate or CA that this member uses expires")
                 .register(registry);
-        gauge("carabiner.token.files", "Different token files that the members use", now -> now.member()
-                .tokenFiles());
+        gauge(
+                "carabiner.token.files",
+                "Different token files that the members use",
+                now -> now.member().tokenFiles());
         locks("carabiner.leases", "Live leases in the shards that this member serves", LockStats::leases);
         locks("carabiner.waits", "Queued lock requests in the shards that this member serves", LockStats::queued);
         locks("carabiner.waiting.callers", "Callers on this member that are waiting for a lock", LockStats::callers);
@@ -118,8 +120,10 @@ final class MemberGauges {
                     setting,
                     now -> now.member().unusableFiles().contains(setting) ? 1 : 0);
         }
-        gauge("carabiner.connections", "Open HTTP and WebSocket connections", now -> now.gateways()
-                .connections());
+        gauge(
+                "carabiner.connections",
+                "Open HTTP and WebSocket connections",
+                now -> now.gateways().connections());
         gauge("carabiner.sockets", "Open WebSockets", now -> now.gateways().sockets());
         gauge(
                 "carabiner.unsent.bytes",

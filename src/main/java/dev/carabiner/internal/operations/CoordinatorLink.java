@@ -139,8 +139,9 @@ public final class CoordinatorLink implements LockLink {
     }
 
     private Future<Long> renew(Joined services, RenewArgs args) {
-        return services.leases().renew(args, principal).map(renewed -> renewed.ttl()
-                .toMillis());
+        return services.leases()
+                .renew(args, principal)
+                .map(renewed -> renewed.ttl().toMillis());
     }
 
     @Override
@@ -152,8 +153,10 @@ public final class CoordinatorLink implements LockLink {
 
     @Override
     public Future<Void> releaseAfter(LeaseKey key, FencingToken token, long afterMillis) {
-        return call(Op.LOCK_RELEASE, services -> services.leases()
-                        .release(new ReleaseArgs(lease(key, token), bounds.after(afterMillis)), principal))
+        return call(
+                        Op.LOCK_RELEASE,
+                        services -> services.leases()
+                                .release(new ReleaseArgs(lease(key, token), bounds.after(afterMillis)), principal))
                 .mapEmpty();
     }
 
@@ -217,11 +220,14 @@ public final class CoordinatorLink implements LockLink {
     }
 
     private Future<List<Leader>> holders(Joined services, String lock) {
-        return services.operations().snapshot(AcquireArgs.lock(lock)).map(snapshot -> snapshot.view().holders().stream()
-                .map(LockView.Holder::lease)
-                .filter(lease -> !lease.isInMinimumHold())
-                .map(lease -> new Leader(lease.request().holder(), lease.token().value()))
-                .toList());
+        return services.operations()
+                .snapshot(AcquireArgs.lock(lock))
+                .map(snapshot -> snapshot.view().holders().stream()
+                        .map(LockView.Holder::lease)
+                        .filter(lease -> !lease.isInMinimumHold())
+                        .map(lease -> new Leader(
+                                lease.request().holder(), lease.token().value()))
+                        .toList());
     }
 
     private <T> Future<T> call(Op op, Function<Joined, Future<T>> work) {
@@ -253,12 +259,11 @@ public final class CoordinatorLink implements LockLink {
     }
 
     private void onLost(Push.LeaseLost push) {
-        Lease.Loss how =
-                switch (push.loss()) {
-                    case EXPIRED -> Lease.Loss.EXPIRED;
-                    case BROKEN -> Lease.Loss.BROKEN;
-                    case RELEASED -> Lease.Loss.GONE;
-                };
+        Lease.Loss how = switch (push.loss()) {
+            case EXPIRED -> Lease.Loss.EXPIRED;
+            case BROKEN -> Lease.Loss.BROKEN;
+            case RELEASED -> Lease.Loss.GONE;
+        };
         listener.lost(push.key().leaseId().value(), push.token().value(), how, push.reason());
     }
 }

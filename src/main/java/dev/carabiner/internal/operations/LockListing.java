@@ -73,10 +73,12 @@ final class LockListing {
     }
 
     Future<NamesPage> names(ListArgs args, Object connection) {
-        return namePages.read(args, () -> turns.take(connection, 1, () -> select(args))
-                .map(page -> new NamesPage(
-                        page.names().stream().map(LockName::value).toList(),
-                        page.next().map(LockName::value))));
+        return namePages.read(
+                args,
+                () -> turns.take(connection, 1, () -> select(args))
+                        .map(page -> new NamesPage(
+                                page.names().stream().map(LockName::value).toList(),
+                                page.next().map(LockName::value))));
     }
 
     private Future<NameSelection> select(ListArgs args) {

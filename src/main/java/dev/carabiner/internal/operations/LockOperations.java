@@ -200,7 +200,8 @@ public final class LockOperations {
     Future<LockSnapshot> snapshot(LockName lock) {
         int shard = locks.shards().of(lock);
         return snapshots.read(
-                lock, () -> read(shard, origin -> new LockCommand.Get(origin, lock), LockReply.Document.class)
+                lock,
+                () -> read(shard, origin -> new LockCommand.Get(origin, lock), LockReply.Document.class)
                         .map(reply -> new LockSnapshot(
                                 reply.view(),
                                 Shards.owner(ring.view(), shard).map(Member::name),

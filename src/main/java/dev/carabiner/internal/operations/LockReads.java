@@ -74,13 +74,18 @@ public final class LockReads {
     }
 
     Future<JsonObject> list(ListArgs args, Reader reader) {
-        return serve(args, reader, () -> listing.page(args, LockListing.ENTRY_LIMIT, reader.connection())
-                .map(UnencodedResult::of));
+        return serve(
+                args,
+                reader,
+                () -> listing.page(args, LockListing.ENTRY_LIMIT, reader.connection())
+                        .map(UnencodedResult::of));
     }
 
     Future<JsonObject> names(ListArgs args, Reader reader) {
-        return serve(List.of(Op.LOCK_NAMES, args), reader, () -> listing.names(args, reader.connection())
-                .map(UnencodedResult::of));
+        return serve(
+                List.of(Op.LOCK_NAMES, args),
+                reader,
+                () -> listing.names(args, reader.connection()).map(UnencodedResult::of));
     }
 
     /** Returns the states for {@code watch.start}. */
@@ -123,13 +128,16 @@ public final class LockReads {
         private Future<JsonObject> serveLarge(Object query, Reader reader, Supplier<Future<UnencodedResult>> read) {
             LargeQuery known = largeQueries.computeIfAbsent(query, first -> new LargeQuery());
             known.reads++;
-            return large.take(reader.connection(), 1, () -> read.get().compose(result -> {
-                        if (result.bytes() <= SMALL_LIMIT) {
-                            largeQueries.remove(query);
-                            return build(result, reader);
-                        }
-                        return largeBuilds.run(() -> build(result, reader));
-                    }))
+            return large.take(
+                            reader.connection(),
+                            1,
+                            () -> read.get().compose(result -> {
+                                if (result.bytes() <= SMALL_LIMIT) {
+                                    largeQueries.remove(query);
+                                    return build(result, reader);
+                                }
+                                return largeBuilds.run(() -> build(result, reader));
+                            }))
                     .andThen(outcome -> {
                         if (--known.reads == 0) {
                             largeQueries.remove(query, known);

@@ -208,32 +208,38 @@ public final class MemberOperations implements Operations {
      * context, within {@link #RETIRE_TIMEOUT}.
      */
     Future<Void> runRetirement(Supplier<Future<Void>> step) {
-        return CallerPromise.call(vertx, coordination, () -> new Deadlines(locks.timers())
-                .within(RETIRE_TIMEOUT, "retirement of a session", step.get())
-                .otherwiseEmpty());
+        return CallerPromise.call(
+                vertx,
+                coordination,
+                () -> new Deadlines(locks.timers())
+                        .within(RETIRE_TIMEOUT, "retirement of a session", step.get())
+                        .otherwiseEmpty());
     }
 
     /** Builds the data of the event {@code welcome}. Completes on the caller's context. */
     Future<JsonObject> welcome() {
-        return CallerPromise.call(vertx, coordination, () -> cluster.get().map(document -> {
-            List<String> others = ring.view().members().stream()
-                    .filter(member -> !member.name().equals(document.member()))
-                    .flatMap(member -> member.http().stream())
-                    .toList();
-            JsonObject welcome = new WelcomeDocument(
-                            document.cluster(),
-                            document.member(),
-                            document.raft().voters(),
-                            bounds,
-                            others)
-                    .toJson()
-                    .put("features", new JsonArray(WelcomeDocument.FEATURES));
-            ring.view()
-                    .lockOwner()
-                    .filter(owner -> ring.view().spreadParts() == 0)
-                    .ifPresent(owner -> welcome.put(WelcomeDocument.OWNER, owner.name()));
-            return welcome;
-        }));
+        return CallerPromise.call(
+                vertx,
+                coordination,
+                () -> cluster.get().map(document -> {
+                    List<String> others = ring.view().members().stream()
+                            .filter(member -> !member.name().equals(document.member()))
+                            .flatMap(member -> member.http().stream())
+                            .toList();
+                    JsonObject welcome = new WelcomeDocument(
+                                    document.cluster(),
+                                    document.member(),
+                                    document.raft().voters(),
+                                    bounds,
+                                    others)
+                            .toJson()
+                            .put("features", new JsonArray(WelcomeDocument.FEATURES));
+                    ring.view()
+                            .lockOwner()
+                            .filter(owner -> ring.view().spreadParts() == 0)
+                            .ifPresent(owner -> welcome.put(WelcomeDocument.OWNER, owner.name()));
+                    return welcome;
+                }));
     }
 
     private Future<JsonObject> authorizeAndDispatch(MemberSession session, Op op, JsonObject args, Context caller) {

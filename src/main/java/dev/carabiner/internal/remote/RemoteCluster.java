@@ -71,9 +71,12 @@ public final class RemoteCluster {
         Context context = Contexts.createApart(vertx);
         Owner owner = new Owner(new ClusterChoice(board, new ContextTimers(context)));
         context.put(ClientOwner.class, owner);
-        return CallerPromise.call(vertx, context, () -> settings.connect(vertx)
-                .map(client -> new RemoteCluster(context, settings, client, owner))
-                .onSuccess(RemoteCluster::watchConnection));
+        return CallerPromise.call(
+                vertx,
+                context,
+                () -> settings.connect(vertx)
+                        .map(client -> new RemoteCluster(context, settings, client, owner))
+                        .onSuccess(RemoteCluster::watchConnection));
     }
 
     private RemoteCluster(Context context, RemoteSettings settings, CarabinerClient client, Owner owner) {
@@ -140,9 +143,10 @@ public final class RemoteCluster {
     }
 
     public Future<ClientHealth> checkHealth() {
-        return client.checkHealth().map(health -> refusal()
-                .map(why -> new ClientHealth(ClientHealth.Status.DOWN, why))
-                .orElse(health));
+        return client.checkHealth()
+                .map(health -> refusal()
+                        .map(why -> new ClientHealth(ClientHealth.Status.DOWN, why))
+                        .orElse(health));
     }
 
     /** See {@link ClusterChoice#compareSoon}. */

@@ -100,9 +100,10 @@ public final class CertificateWatch {
                     .readFile(file.path().toString())
                     .recover(gone -> Future.failedFuture(file.unreadable(gone))));
         }
-        return Future.all(reading).map(read -> reading.stream()
-                .map(buffer -> buffer.result().getBytes())
-                .toList());
+        return Future.all(reading)
+                .map(read -> reading.stream()
+                        .map(buffer -> buffer.result().getBytes())
+                        .toList());
     }
 
     private Future<?> take(List<byte[]> contents) {

@@ -132,8 +132,9 @@ public final class Verticles {
     }
 
     private static Stream<DeploymentContext> ofTheApplication(Vertx vertx) {
-        return manager(vertx).deployments().stream().filter(deployment -> deployment.deployment().instances().stream()
-                .noneMatch(OfTheService.class::isInstance));
+        return manager(vertx).deployments().stream()
+                .filter(deployment ->
+                        deployment.deployment().instances().stream().noneMatch(OfTheService.class::isInstance));
     }
 
     private static Stream<ContextInternal> contexts(DeploymentContext deployment) {

@@ -207,14 +207,16 @@ final class DropInIT {
             Vertx application = plain.start();
             Lock lost = lock(application, "stale");
             operator.ask("lock.break", named("stale").put("reason", "a test"));
-            TestCluster.awaitUntil("the loss is logged", () -> !warnings.with("lock stale was lost while held")
-                    .isEmpty());
+            TestCluster.awaitUntil(
+                    "the loss is logged",
+                    () -> !warnings.with("lock stale was lost while held").isEmpty());
             Lock successor = lock(application, "stale");
 
             lost.release();
             lost.release();
             TestCluster.awaitUntil(
-                    "the late release is logged", () -> !warnings.with("late release of lock stale has no effect")
+                    "the late release is logged",
+                    () -> !warnings.with("late release of lock stale has no effect")
                             .isEmpty());
             assertThat(operator.ask("lock.get", named("stale")).getString("state"))
                     .isEqualTo("held");

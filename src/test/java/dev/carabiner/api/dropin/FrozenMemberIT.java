@@ -54,10 +54,12 @@ final class FrozenMemberIT {
             Lease unused = TestCluster.await(members.member(2)
                     .locks()
                     .acquire("closing", LockOptions.defaults().withTtl(Duration.ofMinutes(5))));
-            String unusedId = TestCluster.await(members.member(2).vertx().deployVerticle(context -> context.owner()
-                    .eventBus()
-                    .consumer("orders", order -> {})
-                    .completion()));
+            String unusedId = TestCluster.await(members.member(2)
+                    .vertx()
+                    .deployVerticle(context -> context.owner()
+                            .eventBus()
+                            .consumer("orders", order -> {})
+                            .completion()));
             JsonObject lease = acquire(holder, "old");
             renewFor(Duration.ofSeconds(3), holder, lease);
 

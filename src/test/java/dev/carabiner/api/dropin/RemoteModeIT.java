@@ -191,8 +191,10 @@ final class RemoteModeIT {
             Files.writeString(tokens, "tokens:\n");
 
             String loss = "lock " + prefix + "shared was lost while held";
-            awaitUntil("the loss is logged", Duration.ofSeconds(90), () -> !warnings.with(loss)
-                    .isEmpty());
+            awaitUntil(
+                    "the loss is logged",
+                    Duration.ofSeconds(90),
+                    () -> !warnings.with(loss).isEmpty());
             assertThat(warnings.with("lock " + prefix + "shared could not be renewed"))
                     .hasSize(1);
             assertThat(warnings.with(loss)).singleElement().asString().containsAnyOf("401", "credential");

@@ -57,9 +57,10 @@ public final class Shop {
         router.route("/hire")
                 .respond(request -> vertx.deployVerticle(Cashier.class.getName(), new DeploymentOptions().setHa(true)));
         router.route("/cashiers").handler(request -> request.end(CASHIERS.toString()));
-        router.route("/pay").handler(request -> vertx.eventBus()
-                .<String>request("cashier", "order")
-                .onComplete(reply -> request.end(reply.body()), request::fail));
+        router.route("/pay")
+                .handler(request -> vertx.eventBus()
+                        .<String>request("cashier", "order")
+                        .onComplete(reply -> request.end(reply.body()), request::fail));
         router.route("/nodes")
                 .handler(request ->
                         request.end(Integer.toString(manager.getNodes().size())));

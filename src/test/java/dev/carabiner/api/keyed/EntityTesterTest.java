@@ -224,8 +224,9 @@ final class EntityTesterTest {
 
         assertThat(counters.requestAs("eve", "a", new Counter.WhoAmI()).result())
                 .isEqualTo("client eve, token 1");
-        assertThatIllegalStateException().isThrownBy(() -> plain(context -> message -> Future.succeededFuture())
-                .requestAs("eve", "a", ""));
+        assertThatIllegalStateException()
+                .isThrownBy(() ->
+                        plain(context -> message -> Future.succeededFuture()).requestAs("eve", "a", ""));
     }
 
     @Test

@@ -261,11 +261,14 @@ final class KeyedChangeIT {
             }
             String key = "key/" + i;
             long before = sending.ring().version();
-            TestCluster.awaitUntil("it answers", ANSWER_TIMEOUT, () -> sending.keyed()
-                    .request(ADDRESS, key, 1L)
-                    .transform(Future::succeededFuture)
-                    .await()
-                    .succeeded());
+            TestCluster.awaitUntil(
+                    "it answers",
+                    ANSWER_TIMEOUT,
+                    () -> sending.keyed()
+                            .request(ADDRESS, key, 1L)
+                            .transform(Future::succeededFuture)
+                            .await()
+                            .succeeded());
             Promise<Void> stopped = Promise.promise();
             String unused = TestCluster.await(leaving.vertx().deployVerticle(new VerticleBase() {
                 @Override

@@ -86,10 +86,13 @@ final class KeyedVerticleIT {
         String key = keyOf(member);
         String deployment = get(member.vertx().deployVerticle(new Listener(member)));
         Keyed sender = cluster.member(0).keyed();
-        TestCluster.awaitUntil("it is known", TIMEOUT, () -> sender.request("verticle", key, "")
-                .transform(Future::succeededFuture)
-                .await()
-                .succeeded());
+        TestCluster.awaitUntil(
+                "it is known",
+                TIMEOUT,
+                () -> sender.request("verticle", key, "")
+                        .transform(Future::succeededFuture)
+                        .await()
+                        .succeeded());
         assertThatThrownBy(() -> member.keyed().consumer("verticle", message -> {}))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("address: verticle");

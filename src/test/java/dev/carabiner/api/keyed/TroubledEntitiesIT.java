@@ -286,8 +286,9 @@ final class TroubledEntitiesIT {
                 throw new NullPointerException("bug");
             });
 
-            IntStream.range(0, 20).forEach(i -> assertThat(failureOf(sender.send("line\nbreak", i)))
-                    .isNotNull());
+            IntStream.range(0, 20)
+                    .forEach(i ->
+                            assertThat(failureOf(sender.send("line\nbreak", i))).isNotNull());
 
             assertThat(warnings.with(name))
                     .singleElement()
@@ -324,7 +325,8 @@ final class TroubledEntitiesIT {
         try (Warnings warnings = Warnings.open()) {
             var unused = sender.request("stuck", "", SOON);
             TestCluster.awaitUntil(
-                    "the warning", () -> !warnings.with("key \"stuck\"; the thread of its type is blocked")
+                    "the warning",
+                    () -> !warnings.with("key \"stuck\"; the thread of its type is blocked")
                             .isEmpty());
         } finally {
             unblocked.complete(null);

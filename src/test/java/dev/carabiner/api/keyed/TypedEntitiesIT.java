@@ -85,9 +85,10 @@ final class TypedEntitiesIT {
      * looks for a host gives it 2 s to respond.
      */
     private void awaitRoutes(String entity) {
-        cluster.urls().forEach(member -> assertThat(postUntilDelivered(member, entity, "a", "{'message':[]}")
-                        .statusCode())
-                .isEqualTo(400));
+        cluster.urls()
+                .forEach(member -> assertThat(postUntilDelivered(member, entity, "a", "{'message':[]}")
+                                .statusCode())
+                        .isEqualTo(400));
     }
 
     /** Repeats a request that was not delivered, as a caller may. */
@@ -314,12 +315,13 @@ final class TypedEntitiesIT {
                 .forEach(key -> assertThat(await(host.request(key, new Add(1)))).isEqualTo("1"));
         assertThatThrownBy(() -> await(host.request("a", new Counter.Refuse()))).hasStackTraceContaining("not today");
 
-        awaitUntil("two instances", () -> new JsonObject(
-                        send(HttpRequest.newBuilder(URI.create(url + "/v1/entities/" + name)))
+        awaitUntil(
+                "two instances",
+                () -> new JsonObject(send(HttpRequest.newBuilder(URI.create(url + "/v1/entities/" + name)))
                                 .body())
-                .getJsonArray("hosts")
-                .equals(JsonArray.of(JsonObject.of(
-                        "member", "member-1", "partitions", 1, "instances", 2, "waiting", 0, "open", true))));
+                        .getJsonArray("hosts")
+                        .equals(JsonArray.of(JsonObject.of(
+                                "member", "member-1", "partitions", 1, "instances", 2, "waiting", 0, "open", true))));
         assertThat(send(HttpRequest.newBuilder(URI.create(cluster.urls().get(0) + "/metrics")))
                         .body())
                 .contains(

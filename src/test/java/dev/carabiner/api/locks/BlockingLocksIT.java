@@ -211,18 +211,20 @@ final class BlockingLocksIT {
         CompletableFuture<Lease.Loss> early = new CompletableFuture<>();
         CompletableFuture<Lease.Loss> late = new CompletableFuture<>();
 
-        assertFails("lost", () -> side.locks().withLocks(List.of(name, second), NOW, leases -> {
-            leases.onLost(how -> {
-                side.locks().asLock(name + "/other").lock(); // Throws on an event loop.
-                side.locks().asLock(name + "/other").unlock();
-                early.complete(how);
-            });
-            operator.breakLock(second);
-            assertThat(early.get()).isEqualTo(Lease.Loss.BROKEN);
-            leases.get(second).onLost(late::complete);
-            assertThat(leases.get(name).isHeld()).isTrue();
-            return late.get();
-        }));
+        assertFails(
+                "lost",
+                () -> side.locks().withLocks(List.of(name, second), NOW, leases -> {
+                    leases.onLost(how -> {
+                        side.locks().asLock(name + "/other").lock(); // Throws on an event loop.
+                        side.locks().asLock(name + "/other").unlock();
+                        early.complete(how);
+                    });
+                    operator.breakLock(second);
+                    assertThat(early.get()).isEqualTo(Lease.Loss.BROKEN);
+                    leases.get(second).onLost(late::complete);
+                    assertThat(leases.get(name).isHeld()).isTrue();
+                    return late.get();
+                }));
 
         assertThat(late).isCompletedWithValue(Lease.Loss.BROKEN);
         assertThat(operator.isFree(name)).isTrue();

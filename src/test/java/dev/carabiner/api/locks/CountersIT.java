@@ -132,10 +132,12 @@ final class CountersIT {
             await(cluster.member(i).close());
             cluster.restart(i);
             CarabinerClient restarted = connect(List.of(cluster.member(i).http()));
-            awaitUntil("a whole cluster", () -> await(restarted.call("cluster.get", JsonObject.of()))
-                    .getJsonObject("raft")
-                    .getString("state")
-                    .startsWith("whole"));
+            awaitUntil(
+                    "a whole cluster",
+                    () -> await(restarted.call("cluster.get", JsonObject.of()))
+                            .getJsonObject("raft")
+                            .getString("state")
+                            .startsWith("whole"));
         }
         counting = false;
         awaitUntil("the last responses", () -> callers.get() == 0);

@@ -71,10 +71,11 @@ final class LockServiceIT {
 
         assertThat(together).hasValue(0);
         assertThat(tokens).hasSize(3);
-        tokens.values().forEach(granted -> assertThat(List.copyOf(granted))
-                .hasSize(8 * rounds)
-                .isSorted()
-                .doesNotHaveDuplicates());
+        tokens.values()
+                .forEach(granted -> assertThat(List.copyOf(granted))
+                        .hasSize(8 * rounds)
+                        .isSorted()
+                        .doesNotHaveDuplicates());
     }
 
     private static Future<Void> work(
@@ -198,8 +199,9 @@ final class LockServiceIT {
         List<Future<Void>> callers = new ArrayList<>();
         for (int i = 0; i < 200; i++) {
             Vertx member = cluster.member(i % 2).vertx();
-            callers.add(
-                    member.sharedData().getLockWithTimeout("drop-in", 80_000).compose(lock -> {
+            callers.add(member.sharedData()
+                    .getLockWithTimeout("drop-in", 80_000)
+                    .compose(lock -> {
                         most.accumulateAndGet(holders.incrementAndGet(), Math::max);
                         return clients.vertx()
                                 .timer(2)

@@ -208,8 +208,10 @@ final class AccessIT {
         // Wait for the last event: on a busy machine a renewal may be reported between grant
         // and release.
         for (Queue<String> told : List.of(alices, bobs, onTheBus)) {
-            TestCluster.awaitUntil("events", () -> told.stream()
-                    .anyMatch(event -> event.contains("\"lock\":\"e\"") && event.contains("released")));
+            TestCluster.awaitUntil(
+                    "events",
+                    () -> told.stream()
+                            .anyMatch(event -> event.contains("\"lock\":\"e\"") && event.contains("released")));
         }
         assertThat(alices).allMatch(event -> event.contains("secret"));
         assertThat(bobs).noneMatch(event -> event.contains("secret"));

@@ -204,8 +204,9 @@ class MemberTlsIT {
 
         for (Refused one : refused) {
             assertThatThrownBy(() -> one.connecting.await(60, TimeUnit.SECONDS))
-                    .isInstanceOfSatisfying(OperationFailure.class, failure -> assertThat(failure.code())
-                            .isEqualTo(ErrorCode.UNAVAILABLE))
+                    .isInstanceOfSatisfying(
+                            OperationFailure.class,
+                            failure -> assertThat(failure.code()).isEqualTo(ErrorCode.UNAVAILABLE))
                     .hasMessageContaining("no connection to any of")
                     .hasMessageContaining(one.words);
         }

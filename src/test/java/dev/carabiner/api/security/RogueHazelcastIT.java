@@ -51,9 +51,14 @@ class RogueHazelcastIT {
             Carabiner member = members.member(0);
             Lease held = await(member.locks().acquire(LOCK, WAITING));
             // On a busy machine, the Hazelcast of a member may start apart, and merge later.
-            awaitUntil("one Hazelcast cluster", () -> members.all().stream()
-                    .allMatch(each ->
-                            hazelcast(each.vertx()).getCluster().getMembers().size() == 3));
+            awaitUntil(
+                    "one Hazelcast cluster",
+                    () -> members.all().stream()
+                            .allMatch(each -> hazelcast(each.vertx())
+                                            .getCluster()
+                                            .getMembers()
+                                            .size()
+                                    == 3));
             Vertx rogue = await(Vertx.builder()
                     .withClusterManager(new HazelcastClusterManager(imitating(hazelcast(member.vertx()))))
                     .buildClustered());
@@ -63,8 +68,10 @@ class RogueHazelcastIT {
                 forgesRegistersInVain(rogue, member.vertx());
                 assertThatThrownBy(() -> await(breakLock(rogue)))
                         .rootCause()
-                        .isInstanceOfSatisfying(ReplyException.class, failure -> assertThat(failure.failureType())
-                                .isIn(ReplyFailure.TIMEOUT, ReplyFailure.ERROR));
+                        .isInstanceOfSatisfying(
+                                ReplyException.class,
+                                failure -> assertThat(failure.failureType())
+                                        .isIn(ReplyFailure.TIMEOUT, ReplyFailure.ERROR));
                 String line = "cluster.port: " + address(hazelcast(rogue)) + " has joined Hazelcast";
                 awaitUntil("a warning", () -> !log.with(line).isEmpty());
                 assertThat(log.with("has joined Hazelcast")).allMatch(each -> each.startsWith(line));
@@ -133,8 +140,9 @@ class RogueHazelcastIT {
         assertThatThrownBy(() -> await(
                         member.locks().acquire(LOCK, LockOptions.defaults().waitingFor(Duration.ZERO))))
                 .rootCause()
-                .isInstanceOfSatisfying(LockException.class, failure -> assertThat(failure.code())
-                        .isEqualTo("held"));
+                .isInstanceOfSatisfying(
+                        LockException.class,
+                        failure -> assertThat(failure.code()).isEqualTo("held"));
     }
 
     private static AsyncMap<String, Buffer> registers(Vertx vertx) {

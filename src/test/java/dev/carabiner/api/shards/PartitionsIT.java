@@ -258,8 +258,9 @@ final class PartitionsIT {
         }
         try (Warnings warnings = Warnings.open()) {
             Partitions broken = locks.partitions(name, 1, new Scripted(() -> null, partition -> null));
-            awaitUntil("a warning", () -> !warnings.with(lock("0-of-1") + " did not start")
-                    .isEmpty());
+            awaitUntil(
+                    "a warning",
+                    () -> !warnings.with(lock("0-of-1") + " did not start").isEmpty());
             await(broken.close());
         }
         assertThat(operator.isFree(lock("0-of-1"))).isTrue();

@@ -99,8 +99,9 @@ final class RingIT {
 
             cluster.stop(third);
 
-            TestCluster.awaitUntil("the third is out", () -> changes.stream()
-                    .anyMatch(change -> change.left().contains(third.name())));
+            TestCluster.awaitUntil(
+                    "the third is out",
+                    () -> changes.stream().anyMatch(change -> change.left().contains(third.name())));
             assertThat(owners(first)).isEqualTo(owners);
             assertThat(cancelled).isEmpty();
         }

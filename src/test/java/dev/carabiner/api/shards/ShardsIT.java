@@ -111,8 +111,10 @@ final class ShardsIT {
             List<ShardWork> works = new ArrayList<>();
             cluster.all().forEach(member -> works.add(begin(member)));
             awaitAllOn(cluster.all(), works);
-            TestCluster.awaitUntil("each works", TIMEOUT, () -> works.stream()
-                    .noneMatch(work -> work.running().isEmpty()));
+            TestCluster.awaitUntil(
+                    "each works",
+                    TIMEOUT,
+                    () -> works.stream().noneMatch(work -> work.running().isEmpty()));
 
             Carabiner another = cluster.startAnother();
             works.add(begin(another));

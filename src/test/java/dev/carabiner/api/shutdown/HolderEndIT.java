@@ -45,16 +45,15 @@ final class HolderEndIT {
             List<Future<Lease.Loss>> losses = List.of(plain.lost(), leadership.lost());
             Future<Boolean> overlap = worker.successor(cluster.member(0));
 
-            Future<Void> ended =
-                    switch (way) {
-                        case "close" -> member.close();
-                        case "vertx" -> member.vertx().close();
-                        default -> {
-                            JsonObject unused = TestClient.bus(cluster.member(0))
-                                    .ask("members.drain", JsonObject.of("name", member.name()));
-                            yield member.closed();
-                        }
-                    };
+            Future<Void> ended = switch (way) {
+                case "close" -> member.close();
+                case "vertx" -> member.vertx().close();
+                default -> {
+                    JsonObject unused = TestClient.bus(cluster.member(0))
+                            .ask("members.drain", JsonObject.of("name", member.name()));
+                    yield member.closed();
+                }
+            };
 
             worker.awaitServedWhileStopping();
             assertThat(plain.isHeld()).isTrue();

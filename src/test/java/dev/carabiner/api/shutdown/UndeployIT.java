@@ -102,8 +102,9 @@ final class UndeployIT {
         String id = await(deploy(
                 threads,
                 () -> Future.all(
-                        member.election("led " + threads).campaign("me").onSuccess(won -> won.lost()
-                                .onComplete(told)),
+                        member.election("led " + threads)
+                                .campaign("me")
+                                .onSuccess(won -> won.lost().onComplete(told)),
                         member.locks().acquire("tied " + threads, OPTIONS.endingWithVerticle()),
                         member.locks().acquire("plain " + threads, OPTIONS).onComplete(plain),
                         member.vertx().sharedData().getLock("shared " + threads).onComplete(shared))));

@@ -108,8 +108,9 @@ final class WaysOutageIT {
                 callers.ask(Question.LOCKS_WHEN_THE_QUORUM_IS_BACK, caller -> {
                     // What the caller has kept from the outage goes out before this call.
                     assertThat(caller.acquireFree(Wait.LONG)).isEqualTo(Outcome.GRANTED);
-                    awaitThat("free locks", () -> Stream.of("-1", "-2", "-3")
-                            .allMatch(suffix -> operator.isFree(caller.way + suffix)));
+                    awaitThat(
+                            "free locks",
+                            () -> Stream.of("-1", "-2", "-3").allMatch(suffix -> operator.isFree(caller.way + suffix)));
                     return Outcome.FREE;
                 });
                 callers.assertAsInTheTable();

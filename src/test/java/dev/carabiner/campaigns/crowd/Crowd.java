@@ -165,8 +165,10 @@ final class Crowd implements Application {
     /** Waits for the releases too: {@code getLock} does not, and {@code withLock} only for 2 s. */
     private void finish() throws InterruptedException {
         Application.awaitUntil(() -> tally.open() == 0);
-        awaitAnswer("lock.list", JsonObject.of("prefix", "orders-", "count", 1), page -> page.getJsonArray("locks")
-                .isEmpty());
+        awaitAnswer(
+                "lock.list",
+                JsonObject.of("prefix", "orders-", "count", 1),
+                page -> page.getJsonArray("locks").isEmpty());
     }
 
     /** Queues the readers behind a writer, who leaves. Returns a time to live after the last grant or refusal. */

@@ -102,8 +102,11 @@ final class Processes implements AutoCloseable {
     }
 
     void awaitWhole() {
-        TestCluster.awaitUntil("a whole cluster", TIMEOUT, () -> IntStream.range(0, 3)
-                .allMatch(i -> raft(i).getString("state", "").startsWith("whole")));
+        TestCluster.awaitUntil(
+                "a whole cluster",
+                TIMEOUT,
+                () -> IntStream.range(0, 3)
+                        .allMatch(i -> raft(i).getString("state", "").startsWith("whole")));
     }
 
     /** Waits until a running member leads, and returns it. */

@@ -139,8 +139,9 @@ final class Arena {
 
     /** The name of each shard's owner at the last {@link #look}. */
     Map<Integer, String> ownerNames() {
-        return owners.entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, entry -> entry.getValue()
-                .name()));
+        return owners.entrySet().stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, entry -> entry.getValue().name()));
     }
 
     /** Whether the registers can be written with only these members left. */

@@ -15,12 +15,11 @@ final class DirectoryFaults {
     /** Kills all members, or a majority of the voters and any others, or any members. */
     static Blow killSubset(Arena arena) {
         List<LiveMember> order = arena.shuffled();
-        int fewest =
-                switch (arena.random().nextInt(3)) {
-                    case 0 -> order.size();
-                    case 1 -> fewestForAMajority(arena, order);
-                    default -> 1;
-                };
+        int fewest = switch (arena.random().nextInt(3)) {
+            case 0 -> order.size();
+            case 1 -> fewestForAMajority(arena, order);
+            default -> 1;
+        };
         List<LiveMember> killed = order.subList(0, arena.random().nextInt(fewest, order.size() + 1));
         LiveMember.killAtOnce(killed);
         return startedAgain(arena, "kill -9 " + killed, killed);
@@ -59,12 +58,11 @@ final class DirectoryFaults {
      * The other voters are a majority, because {@link DirectoryWatch} lets only a whole cluster be struck.
      */
     private static Blow harm(Arena arena, Function<MemberDirectory, String> harm) {
-        LiveMember victim =
-                switch (arena.random().nextInt(3)) {
-                    case 0 -> arena.leader();
-                    case 1 -> arena.voter();
-                    default -> arena.any();
-                };
+        LiveMember victim = switch (arena.random().nextInt(3)) {
+            case 0 -> arena.leader();
+            case 1 -> arena.voter();
+            default -> arena.any();
+        };
         List<LiveMember> killed = arena.chance() ? arena.shuffled() : List.of(victim);
         LiveMember.killAtOnce(killed);
         String done = harm.apply(arena.directoryOf(victim));

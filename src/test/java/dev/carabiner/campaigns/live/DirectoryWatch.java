@@ -79,8 +79,9 @@ final class DirectoryWatch {
     Findings findings() {
         List<String> all = new ArrayList<>(sentinels.violations());
         all.addAll(violations);
-        cluster.members().forEach(member -> callForOperator(member.log())
-                .ifPresent(line -> all.add("OperatorNeeded: " + member + " logged " + line)));
+        cluster.members()
+                .forEach(member -> callForOperator(member.log())
+                        .ifPresent(line -> all.add("OperatorNeeded: " + member + " logged " + line)));
         return new Findings(sentinels.confirmed(), all);
     }
 

@@ -45,11 +45,12 @@ final class LiveRun {
 
     /** Causes each fault of the settings once, in their order. */
     static LiveOutcome once(LiveSettings settings) throws InterruptedException, IOException, TimeoutException {
-        return new LiveRun(settings).run(storm -> settings.faults().forEach(fault -> {
-            Recovery.sleep(1_000);
-            boolean back = storm.strike(fault);
-            System.out.println("live: " + fault.label() + (back ? ": all back" : ": not all back"));
-        }));
+        return new LiveRun(settings)
+                .run(storm -> settings.faults().forEach(fault -> {
+                    Recovery.sleep(1_000);
+                    boolean back = storm.strike(fault);
+                    System.out.println("live: " + fault.label() + (back ? ": all back" : ": not all back"));
+                }));
     }
 
     private LiveOutcome run(Consumer<Storm> course) throws InterruptedException, IOException, TimeoutException {
@@ -109,8 +110,9 @@ final class LiveRun {
 
     private void awaitFormed(LiveCluster cluster) {
         long end = time.nanos() + START_BOUND.toNanos();
-        while (!cluster.members().stream().allMatch(member -> gateway.get(member.address(), "/health/ready")
-                .succeeded())) {
+        while (!cluster.members().stream()
+                .allMatch(
+                        member -> gateway.get(member.address(), "/health/ready").succeeded())) {
             for (LiveMember member : cluster.members()) {
                 if (member.hasEndedByItself() || time.nanos() > end) {
                     throw new AssertionError(

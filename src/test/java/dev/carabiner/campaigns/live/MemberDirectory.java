@@ -60,12 +60,11 @@ final class MemberDirectory {
             List<Integer> starts = starts(ByteBuffer.wrap(bytes));
             int last = starts.size() - 1;
             // Among thousands of frames, an even choice would hardly ever hit those at the edges.
-            int at =
-                    switch (random.nextInt(3)) {
-                        case 0 -> random.nextInt(starts.get(Math.min(2, last)));
-                        case 1 -> random.nextInt(starts.get(last - 1), starts.get(last));
-                        default -> random.nextInt(starts.get(last));
-                    };
+            int at = switch (random.nextInt(3)) {
+                case 0 -> random.nextInt(starts.get(Math.min(2, last)));
+                case 1 -> random.nextInt(starts.get(last - 1), starts.get(last));
+                default -> random.nextInt(starts.get(last));
+            };
             bytes[at] = (byte) ~bytes[at];
             Files.write(journal, bytes);
             damaged = bytes;

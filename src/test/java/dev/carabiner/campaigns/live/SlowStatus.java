@@ -29,9 +29,12 @@ final class SlowStatus {
 
     /** Waits until each member reports a whole group, in which each voter has a data directory. */
     void awaitWhole() {
-        TestCluster.awaitUntil("a whole cluster", Recovery.WHOLE_BOUND, () -> members.stream()
-                .map(member -> raftOf(member).orElseGet(JsonObject::new).getString("state", ""))
-                .allMatch(state -> state.startsWith("whole") && state.contains(Recovery.ALL_DURABLE)));
+        TestCluster.awaitUntil(
+                "a whole cluster",
+                Recovery.WHOLE_BOUND,
+                () -> members.stream()
+                        .map(member -> raftOf(member).orElseGet(JsonObject::new).getString("state", ""))
+                        .allMatch(state -> state.startsWith("whole") && state.contains(Recovery.ALL_DURABLE)));
     }
 
     /** Waits until no member is called slow and all name the same leader, and returns that one. */
@@ -93,11 +96,12 @@ final class SlowStatus {
     }
 
     private Optional<List<String>> slowInMetrics(LiveMember member) {
-        return gateway.metrics(member.address()).map(text -> SLOW_METRIC
-                .matcher(text)
-                .results()
-                .map(line -> line.group(1))
-                .sorted()
-                .toList());
+        return gateway.metrics(member.address())
+                .map(text -> SLOW_METRIC
+                        .matcher(text)
+                        .results()
+                        .map(line -> line.group(1))
+                        .sorted()
+                        .toList());
     }
 }

@@ -39,8 +39,12 @@ final class Stops {
 
     /** Starts all members, after all have ended. */
     static Blow started(Arena arena, String what) {
-        return new Blow(what + " all", Set.copyOf(arena.members()), Set.of(), Duration.ZERO, () -> arena.members()
-                .forEach(LiveMember::start));
+        return new Blow(
+                what + " all",
+                Set.copyOf(arena.members()),
+                Set.of(),
+                Duration.ZERO,
+                () -> arena.members().forEach(LiveMember::start));
     }
 
     static void startAgain(Arena arena, LiveMember member) {

@@ -77,8 +77,9 @@ final class LockOwnerIT {
                     .toList();
             Future.all(leases).await(60, SECONDS);
 
-            awaitUntil("other owners than " + leader, () -> owners(member)
-                    .containsAll(List.of("member-1", "member-2", "member-3")));
+            awaitUntil(
+                    "other owners than " + leader,
+                    () -> owners(member).containsAll(List.of("member-1", "member-2", "member-3")));
 
             Future.all(leases.stream().map(lease -> lease.result().release()).toList())
                     .await(60, SECONDS);

@@ -105,8 +105,9 @@ final class Roamer implements TestClient {
 
     private synchronized void tryNext() {
         member = (member + 1) % 3;
-        clients.open(cluster.member(member)).onSuccess(this::moved).onFailure(down -> clients.vertx()
-                .setTimer(20, again -> tryNext()));
+        clients.open(cluster.member(member))
+                .onSuccess(this::moved)
+                .onFailure(down -> clients.vertx().setTimer(20, again -> tryNext()));
     }
 
     private synchronized void moved(WebSocket fresh) {

@@ -141,10 +141,12 @@ final class RollingRestartIT {
      */
     private static void awaitWhole(ThreeMembers cluster) {
         TestClient client = TestClient.bus(cluster.member(0));
-        TestCluster.awaitUntil("a whole cluster", () -> answer(client, "cluster.get", new JsonObject())
-                .getJsonObject("raft")
-                .getString("state")
-                .startsWith("whole"));
+        TestCluster.awaitUntil(
+                "a whole cluster",
+                () -> answer(client, "cluster.get", new JsonObject())
+                        .getJsonObject("raft")
+                        .getString("state")
+                        .startsWith("whole"));
     }
 
     private static JsonObject answer(TestClient client, String op, JsonObject args) {

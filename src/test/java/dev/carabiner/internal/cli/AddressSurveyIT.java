@@ -111,8 +111,11 @@ final class AddressSurveyIT {
         ClientOptions options =
                 ClientOptions.of(url).trusting(trust).withCertificate(key).withCredential("secret");
 
-        TestCluster.awaitUntil("a warning", () -> TestCluster.await(AddressSurvey.warning(vertx, options))
-                .equals(List.of(WARNING, url + " at 127.0.0.1 leads to shop", url + " at 127.0.0.2 leads to bank")));
+        TestCluster.awaitUntil(
+                "a warning",
+                () -> TestCluster.await(AddressSurvey.warning(vertx, options))
+                        .equals(List.of(
+                                WARNING, url + " at 127.0.0.1 leads to shop", url + " at 127.0.0.2 leads to bank")));
     }
 
     /** Returns the URL of a member of the cluster {@code shop}. */

@@ -268,11 +268,12 @@ class BeginAnewIT {
     private long acquire(String leaseId) {
         JsonObject args = JsonObject.of("leaseId", leaseId, "mode", "shared", "ttl", 600_000, "wait", 10_000);
         JsonObject answer = new JsonObject();
-        awaitUntil("a grant", () -> answer.mergeIn(
-                        send(HttpRequest.newBuilder(URI.create(url(0) + "/v1/locks/orders/acquire"))
+        awaitUntil(
+                "a grant",
+                () -> answer.mergeIn(send(HttpRequest.newBuilder(URI.create(url(0) + "/v1/locks/orders/acquire"))
                                 .header("Content-Type", "application/json")
                                 .POST(HttpRequest.BodyPublishers.ofString(args.encode()))))
-                .containsKey("token"));
+                        .containsKey("token"));
         return answer.getLong("token");
     }
 

@@ -209,16 +209,19 @@ final class DataDirectoryIT {
             assertThatIOException().isThrownBy(() -> Files.write(filler, new byte[SMALL_DISK_BYTES]));
             AtomicInteger asked = new AtomicInteger(); // The last block of the journal has room for a few.
             TestCluster.awaitUntil(
-                    "a refusal", () -> errorCode(member.post("more" + asked.incrementAndGet(), "acquire", "more"))
+                    "a refusal",
+                    () -> errorCode(member.post("more" + asked.incrementAndGet(), "acquire", "more"))
                             .equals("unavailable"));
             String complaint = "data.dir: this member cannot keep its state in " + directory;
             node.process().awaitError(complaint + ": No space left on device", SingleNode.TIMEOUT);
             assertThat(Files.readAllBytes(disk.resolve(JournalFile.NAME))).startsWith(before);
 
-            TestCluster.awaitUntil("a status that names the disk", () -> member.raft()
-                    .getString("state")
-                    .startsWith("lost: nothing is granted, renewed or released. The journal in " + directory
-                            + " cannot be written: No space left"));
+            TestCluster.awaitUntil(
+                    "a status that names the disk",
+                    () -> member.raft()
+                            .getString("state")
+                            .startsWith("lost: nothing is granted, renewed or released. The journal in " + directory
+                                    + " cannot be written: No space left"));
             Files.delete(filler);
             node.process().awaitError("data.dir: " + directory + " works again", SingleNode.TIMEOUT);
 

@@ -141,10 +141,13 @@ class GraceIT {
     }
 
     private void awaitState(int member, String words) {
-        awaitUntil(words, START_TIMEOUT, () -> cluster(url(member))
-                .getJsonObject("raft", new JsonObject())
-                .getString("state", "")
-                .contains(words));
+        awaitUntil(
+                words,
+                START_TIMEOUT,
+                () -> cluster(url(member))
+                        .getJsonObject("raft", new JsonObject())
+                        .getString("state", "")
+                        .contains(words));
     }
 
     private JsonObject cluster(String url) {

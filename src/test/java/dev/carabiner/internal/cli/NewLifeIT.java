@@ -55,8 +55,10 @@ class NewLifeIT {
             hazelcast().getLifecycleService().terminate();
             try (ServerSocket squatter = takeOnceFree(meshPort)) {
                 assertThat(squatter.isBound()).isTrue();
-                TestCluster.awaitUntil("a word about the port", () -> err.toString()
-                        .contains("carabiner: could not restart, retrying: cluster.meshPort: " + meshPort));
+                TestCluster.awaitUntil(
+                        "a word about the port",
+                        () -> err.toString()
+                                .contains("carabiner: could not restart, retrying: cluster.meshPort: " + meshPort));
             }
 
             TestCluster.awaitUntil("the second life", () -> ready().size() == 2);

@@ -40,8 +40,10 @@ class NodeCommandIT {
                 ChildProcess second = nodeAfter(first, "members=1")) {
             second.awaitStart(START_TIMEOUT);
             // On a busy machine, the second may be ready before the two have met.
-            awaitUntil("both members in the ring", START_TIMEOUT, () -> second.err().stream()
-                    .anyMatch(line -> line.matches(".* members now: \\S+, \\S+")));
+            awaitUntil(
+                    "both members in the ring",
+                    START_TIMEOUT,
+                    () -> second.err().stream().anyMatch(line -> line.matches(".* members now: \\S+, \\S+")));
 
             second.terminate();
             first.terminate();

@@ -56,8 +56,9 @@ final class SyncTraceIT {
                 assertThat(node.http().acquire("lock" + leases.indexOf(lease), lease))
                         .isPositive();
             }
-            TestCluster.awaitUntil("the last answer in the trace", () -> lines(trace).stream()
-                    .anyMatch(answerTo(leases.get(GRANTS - 1))));
+            TestCluster.awaitUntil(
+                    "the last answer in the trace",
+                    () -> lines(trace).stream().anyMatch(answerTo(leases.get(GRANTS - 1))));
             List<String> calls = lines(trace);
 
             Predicate<String> ofJournal = call -> call.contains("<" + directory.resolve("journal"));

@@ -44,9 +44,12 @@ class RegistrationRepairIT {
         String node = cleaned.manager().getNodeId();
         cleaner.getMap("__vertx.nodeInfo").remove(node);
         MultiMap<String, Object> consumers = cleaner.getMultiMap("__vertx.subs");
-        consumers.keySet().forEach(address -> consumers.get(address).stream()
-                .filter(entry -> entry.toString().contains(node))
-                .forEach(entry -> assertThat(consumers.remove(address, entry)).isTrue()));
+        consumers
+                .keySet()
+                .forEach(address -> consumers.get(address).stream()
+                        .filter(entry -> entry.toString().contains(node))
+                        .forEach(entry ->
+                                assertThat(consumers.remove(address, entry)).isTrue()));
 
         awaitUntil("its node", () -> cleaner.getMap("__vertx.nodeInfo").containsKey(node));
         awaitUntil("its consumer", () -> answers(other));

@@ -76,12 +76,11 @@ public final class HolderQueues {
         }
         LockRequest acquire = Objects.requireNonNull(requests.get(key));
         Lease lease = acquire.granted().result();
-        var unused =
-                switch (request.op()) {
-                    case LeaseOp.CANCEL -> acquire.cancel();
-                    case LeaseOp.RENEW -> lease.renew();
-                    case LeaseOp.DOWNGRADE -> lease.downgrade();
-                    default -> lease.release();
-                };
+        var unused = switch (request.op()) {
+            case LeaseOp.CANCEL -> acquire.cancel();
+            case LeaseOp.RENEW -> lease.renew();
+            case LeaseOp.DOWNGRADE -> lease.downgrade();
+            default -> lease.release();
+        };
     }
 }

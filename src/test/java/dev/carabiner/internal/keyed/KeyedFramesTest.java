@@ -130,8 +130,9 @@ final class KeyedFramesTest {
         }
         assertThat(carried(new ReplyException(ReplyFailure.RECIPIENT_FAILURE, 5, "why"), PLAIN)
                         .body())
-                .isInstanceOfSatisfying(ReplyException.class, failure -> assertThat(failure.failureCode())
-                        .isEqualTo(5));
+                .isInstanceOfSatisfying(
+                        ReplyException.class,
+                        failure -> assertThat(failure.failureCode()).isEqualTo(5));
 
         JsonObject sent = new JsonObject().put("a", 1);
         MultiMap headers = MultiMap.caseInsensitiveMultiMap();

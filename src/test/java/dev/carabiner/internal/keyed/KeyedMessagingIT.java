@@ -267,8 +267,10 @@ final class KeyedMessagingIT {
         c.sees(2, "c");
 
         PretendedMember.awaitUntil(asked::isComplete);
-        assertThat(asked.cause()).isInstanceOfSatisfying(OperationFailure.class, failure -> assertThat(failure.code())
-                .isEqualTo(ErrorCode.TIMEOUT));
+        assertThat(asked.cause())
+                .isInstanceOfSatisfying(
+                        OperationFailure.class,
+                        failure -> assertThat(failure.code()).isEqualTo(ErrorCode.TIMEOUT));
         assertThat(PretendedMember.get(subscription.unregister())).isNull();
     }
 
@@ -282,8 +284,10 @@ final class KeyedMessagingIT {
         a.sees(3, "a", "c");
 
         PretendedMember.awaitUntil(asked::isComplete);
-        assertThat(asked.cause()).isInstanceOfSatisfying(OperationFailure.class, failure -> assertThat(failure.code())
-                .isEqualTo(ErrorCode.TIMEOUT));
+        assertThat(asked.cause())
+                .isInstanceOfSatisfying(
+                        OperationFailure.class,
+                        failure -> assertThat(failure.code()).isEqualTo(ErrorCode.TIMEOUT));
         assertThat(List.of(seatA, registrationB)).hasSize(2);
     }
 
@@ -407,8 +411,9 @@ final class KeyedMessagingIT {
             PretendedMember.awaitUntil(sent::isComplete);
             assertThat(sent.cause())
                     .hasMessageContaining("failureCode: " + code)
-                    .isInstanceOfSatisfying(ReplyException.class, thrown -> assertThat(thrown.failureCode())
-                            .isEqualTo(500));
+                    .isInstanceOfSatisfying(
+                            ReplyException.class,
+                            thrown -> assertThat(thrown.failureCode()).isEqualTo(500));
         }
     }
 }

@@ -139,8 +139,9 @@ final class MemberHealthTest {
                 Optional.of("m1")));
 
         assertThatThrownBy(health::requireQuorumContact)
-                .isInstanceOfSatisfying(OperationFailure.class, failure -> assertThat(
-                                failure.details().getBoolean("noQuorum"))
-                        .isTrue());
+                .isInstanceOfSatisfying(
+                        OperationFailure.class,
+                        failure -> assertThat(failure.details().getBoolean("noQuorum"))
+                                .isTrue());
     }
 }

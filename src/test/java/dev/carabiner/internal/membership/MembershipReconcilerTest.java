@@ -69,8 +69,9 @@ class MembershipReconcilerTest {
         Member former = life("self", "s0", MemberState.ACTIVE, 1);
         liveness.update(() -> Set.of("s1", "d1", "a1", "s0"), List.of(dead, alive, former), 0);
         liveness.update(() -> Set.of("s1", "a1"), List.of(dead, alive, former), 1);
-        assertWrites(plan(standing(dead, alive, former), DesiredMembership.ACTIVE), next -> assertThat(next.members())
-                .containsExactly(alive, life("self", "s1", MemberState.ACTIVE, 2)));
+        assertWrites(
+                plan(standing(dead, alive, former), DesiredMembership.ACTIVE),
+                next -> assertThat(next.members()).containsExactly(alive, life("self", "s1", MemberState.ACTIVE, 2)));
     }
 
     @Test
@@ -80,8 +81,9 @@ class MembershipReconcilerTest {
         assertThat(former.address()).isEqualTo(SELF.address());
         assertThat(liveness.isGone(former)).isFalse();
 
-        assertWrites(plan(standing(former), DesiredMembership.ACTIVE), next -> assertThat(next.members())
-                .containsExactly(life("self", "s1", MemberState.ACTIVE, 2)));
+        assertWrites(
+                plan(standing(former), DesiredMembership.ACTIVE),
+                next -> assertThat(next.members()).containsExactly(life("self", "s1", MemberState.ACTIVE, 2)));
     }
 
     @Test
@@ -103,8 +105,9 @@ class MembershipReconcilerTest {
         Member standing = life("self", "s1", MemberState.ACTIVE, 1);
         Member other = life("other", "o1", MemberState.ACTIVE, 1);
         liveness.update(() -> Set.of("s1", "o1"), List.of(other), 0);
-        assertWrites(plan(standing(other, standing), DesiredMembership.LEAVING), next -> assertThat(next.members())
-                .containsExactly(other, standing.withState(MemberState.LEAVING)));
+        assertWrites(
+                plan(standing(other, standing), DesiredMembership.LEAVING),
+                next -> assertThat(next.members()).containsExactly(other, standing.withState(MemberState.LEAVING)));
         assertSettled(plan(standing(other, standing.withState(MemberState.LEAVING)), DesiredMembership.LEAVING));
         assertSettled(plan(standing(), DesiredMembership.LEAVING));
     }

@@ -48,8 +48,9 @@ class MembershipTest {
         assertThat(register().version()).isEqualTo(count);
         for (SimMember member : members) {
             assertThat(member.view().version()).isEqualTo(count);
-            assertThat(member.view().members()).hasSize(count).isSortedAccordingTo((a, b) -> a.name()
-                    .compareTo(b.name()));
+            assertThat(member.view().members())
+                    .hasSize(count)
+                    .isSortedAccordingTo((a, b) -> a.name().compareTo(b.name()));
             assertThat(member.view().ring().members())
                     .extracting(RingMember::name)
                     .hasSize(count);
@@ -327,8 +328,11 @@ class MembershipTest {
         scheduler.runUntil("left", SOON, left::succeeded);
         assertThat(register().memberById(members.get(0).id()).orElseThrow().state())
                 .isEqualTo(MemberState.LEAVING);
-        scheduler.runUntil("seen by all", SOON, () -> members.stream()
-                .allMatch(member -> member.view().ring().members().size() == 2));
+        scheduler.runUntil(
+                "seen by all",
+                SOON,
+                () -> members.stream()
+                        .allMatch(member -> member.view().ring().members().size() == 2));
         long version = register().version();
         Future<Void> again = members.get(0).membership().leave();
         scheduler.runFor(LATER);
@@ -458,8 +462,10 @@ class MembershipTest {
     void ring_withFewerThanMinMembers_isEmpty() {
         MembershipSettings three = MembershipSettings.of(RingHash.XXH3, 8, 3);
         List<SimMember> members = new ArrayList<>(List.of(cluster.start("n0", three), cluster.start("n1", three)));
-        scheduler.runUntil("joined", SOON, () -> members.stream()
-                .allMatch(member -> member.joined().succeeded()));
+        scheduler.runUntil(
+                "joined",
+                SOON,
+                () -> members.stream().allMatch(member -> member.joined().succeeded()));
         scheduler.runFor(SOON);
         assertThat(members.get(0).view().members()).hasSize(2);
         assertThat(members.get(0).view().ring().isEmpty()).isTrue();
@@ -562,8 +568,9 @@ class MembershipTest {
                     .allMatch(member -> member.joined().succeeded()
                             && member.view().version() == version
                             && member.view().ring().members().size() == members.size()
-                            && members.stream().allMatch(other -> member.view().members().stream()
-                                    .anyMatch(standing -> standing.id().equals(other.id()))));
+                            && members.stream()
+                                    .allMatch(other -> member.view().members().stream()
+                                            .anyMatch(standing -> standing.id().equals(other.id()))));
         });
     }
 
@@ -573,7 +580,9 @@ class MembershipTest {
 
     private static void assertUnavailable(Future<?> future) {
         assertThat(future.failed()).isTrue();
-        assertThat(future.cause()).isInstanceOfSatisfying(OperationFailure.class, failure -> assertThat(failure.code())
-                .isEqualTo(ErrorCode.UNAVAILABLE));
+        assertThat(future.cause())
+                .isInstanceOfSatisfying(
+                        OperationFailure.class,
+                        failure -> assertThat(failure.code()).isEqualTo(ErrorCode.UNAVAILABLE));
     }
 }

@@ -378,12 +378,18 @@ class MeshIT {
             return a;
         });
 
-        awaitUntil("the notice of a at b", () -> b.neighbours().stream()
-                .anyMatch(told ->
-                        told.notices().orElseThrow().getOrDefault("blocked", "").equals("b")));
+        awaitUntil(
+                "the notice of a at b",
+                () -> b.neighbours().stream()
+                        .anyMatch(told -> told.notices()
+                                .orElseThrow()
+                                .getOrDefault("blocked", "")
+                                .equals("b")));
         a.connectTo("b", b);
-        awaitUntil("the end of it", () -> b.neighbours().stream()
-                .anyMatch(told -> "".equals(told.notices().orElseThrow().get("blocked"))));
+        awaitUntil(
+                "the end of it",
+                () -> b.neighbours().stream()
+                        .anyMatch(told -> "".equals(told.notices().orElseThrow().get("blocked"))));
         assertThat(b.closed).isEmpty();
     }
 

@@ -68,26 +68,40 @@ final class TracesIT implements SpanExporter {
             assertThat(new HttpMember(member.http()).raft()).isNotNull();
             SharedData data = member.vertx().sharedData();
             CarabinerClient client = await(CarabinerClient.connect(member.vertx(), member.http()));
-            Entities entities = member.keyed().entities("kind", (key, lease) -> data.getLock("loading")
-                    .<Entity>map(
-                            lock -> message -> member.locks().acquire("inner").mapEmpty()));
+            Entities entities = member.keyed()
+                    .entities(
+                            "kind",
+                            (key, lease) -> data.getLock("loading")
+                                    .<Entity>map(lock -> message ->
+                                            member.locks().acquire("inner").mapEmpty()));
             await(member.keyed().consumer("plain", message -> {}).ready());
             await(member.vertx()
                     .eventBus()
-                    .localConsumer("request", request -> client.locks()
-                            .withLock("outer", LockOptions.defaults().waitingForEver(), lease -> member.locks()
-                                    .acquireAll(List.of("outer", "z"), LockOptions.defaults())
-                                    .otherwiseEmpty()
-                                    .compose(refused -> entities.send("key", 1))
-                                    .compose(sent -> member.keyed().send("plain", "key", 1))
-                                    .compose(sent ->
-                                            data.getLockWithTimeout("outer", 1).otherwiseEmpty())
-                                    .compose(refused -> member.keyed()
-                                            .request("plain", "key", 1, new DeliveryOptions().setSendTimeout(1_000))
-                                            .otherwiseEmpty())
-                                    .map(unanswered ->
-                                            Span.current().getSpanContext().getSpanId() + " " + lease.token()))
-                            .onSuccess(request::reply))
+                    .localConsumer(
+                            "request",
+                            request -> client.locks()
+                                    .withLock(
+                                            "outer",
+                                            LockOptions.defaults().waitingForEver(),
+                                            lease -> member.locks()
+                                                    .acquireAll(List.of("outer", "z"), LockOptions.defaults())
+                                                    .otherwiseEmpty()
+                                                    .compose(refused -> entities.send("key", 1))
+                                                    .compose(sent ->
+                                                            member.keyed().send("plain", "key", 1))
+                                                    .compose(sent -> data.getLockWithTimeout("outer", 1)
+                                                            .otherwiseEmpty())
+                                                    .compose(refused -> member.keyed()
+                                                            .request(
+                                                                    "plain",
+                                                                    "key",
+                                                                    1,
+                                                                    new DeliveryOptions().setSendTimeout(1_000))
+                                                            .otherwiseEmpty())
+                                                    .map(unanswered -> Span.current()
+                                                                    .getSpanContext()
+                                                                    .getSpanId() + " " + lease.token()))
+                                    .onSuccess(request::reply))
                     .completion());
 
             String[] told = await(member.vertx()

@@ -240,8 +240,9 @@ final class BacklogTest {
                 crowd.acquire(LockTestCluster.request("wait"), 100, false));
 
         cluster.time.passMillis(1_300);
-        assertThat(late).allSatisfy(one -> assertThat(LockFailures.retryAfter(one.cause()))
-                .isPresent());
+        assertThat(late)
+                .allSatisfy(
+                        one -> assertThat(LockFailures.retryAfter(one.cause())).isPresent());
 
         cluster.time.passMillis(5_000);
         assertThat(sent(LockCommand.Acquire.class)).isEqualTo(400);

@@ -288,7 +288,8 @@ class ArgumentsTest {
         JsonObject args = new JsonObject("{\"leases\":[{\"lock\":\"..\"}]}");
 
         assertThatThrownBy(() -> RenewAllArgs.parse(args))
-                .isInstanceOfSatisfying(OperationFailure.class, refusal -> assertThat(refusal.details())
-                        .isEqualTo(JsonObject.of("field", "leases[0].lock")));
+                .isInstanceOfSatisfying(
+                        OperationFailure.class,
+                        refusal -> assertThat(refusal.details()).isEqualTo(JsonObject.of("field", "leases[0].lock")));
     }
 }

@@ -103,8 +103,9 @@ class CallerPromiseTest {
         worker.end();
         Future<String> answer = CallerPromise.call(vertx, worker.here.get(), () -> Future.succeededFuture("never"));
         assertThatThrownBy(() -> answer.await(BOUND_SECONDS, TimeUnit.SECONDS))
-                .isInstanceOfSatisfying(OperationFailure.class, failure -> assertThat(failure.code())
-                        .isEqualTo(ErrorCode.UNAVAILABLE));
+                .isInstanceOfSatisfying(
+                        OperationFailure.class,
+                        failure -> assertThat(failure.code()).isEqualTo(ErrorCode.UNAVAILABLE));
     }
 
     @Test

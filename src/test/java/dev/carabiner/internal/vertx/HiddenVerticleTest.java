@@ -44,10 +44,12 @@ final class HiddenVerticleTest {
         started.complete();
         var unused = await(HiddenVerticle.deploy(vertx, verticle));
         assertThat(vertx.deploymentIDs()).isEmpty();
-        Contexts.onClose(vertx, done -> vertx.timer(1).onComplete(later -> {
-            events.add("hook");
-            done.succeed();
-        }));
+        Contexts.onClose(
+                vertx,
+                done -> vertx.timer(1).onComplete(later -> {
+                    events.add("hook");
+                    done.succeed();
+                }));
 
         await(vertx.close());
 

@@ -105,8 +105,11 @@ final class VerticlesTest {
         var unused = vertx.undeploy(id);
         await(stopping.future());
 
-        int frames = await(CallerPromise.call(vertx, Contexts.create(vertx), () -> Verticles.undeploy(vertx, id)
-                .map(gone -> Thread.currentThread().getStackTrace().length)));
+        int frames = await(CallerPromise.call(
+                vertx,
+                Contexts.create(vertx),
+                () -> Verticles.undeploy(vertx, id)
+                        .map(gone -> Thread.currentThread().getStackTrace().length)));
 
         assertThat(frames).isLessThan(150);
     }

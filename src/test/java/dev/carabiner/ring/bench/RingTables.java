@@ -82,9 +82,11 @@ final class RingTables {
     static void printThreads(PrintStream out, int[] threads, List<Figures> byThreads) {
         List<String> counts = Arrays.stream(threads).mapToObj(Integer::toString).toList();
         head(out, "Time per operation and thread at 100 members, by threads", counts);
-        THREADED.forEach(row -> row(out, row.getKey(), counts, count -> byThreads
-                .get(counts.indexOf(count))
-                .time(row.getValue(), "100")));
+        THREADED.forEach(row -> row(
+                out,
+                row.getKey(),
+                counts,
+                count -> byThreads.get(counts.indexOf(count)).time(row.getValue(), "100")));
         out.println();
     }
 

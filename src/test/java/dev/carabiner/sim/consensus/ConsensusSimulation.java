@@ -265,9 +265,10 @@ final class ConsensusSimulation {
             assertThat(applied.at())
                     .as(() -> operation + " began after " + floor + " was answered\n" + scheduler)
                     .isGreaterThan(floor);
-            applied.value().ifPresent(value -> assertThat(value)
-                    .as(() -> "the value at " + applied.at() + "\n" + scheduler)
-                    .isEqualTo(values.get(applied.version())));
+            applied.value()
+                    .ifPresent(value -> assertThat(value)
+                            .as(() -> "the value at " + applied.at() + "\n" + scheduler)
+                            .isEqualTo(values.get(applied.version())));
             boolean written = applied.version().equals(applied.at());
             if (operation instanceof Operation.Write write && !written) {
                 refused.add(write.next());
@@ -331,8 +332,12 @@ final class ConsensusSimulation {
         @Override
         public void send(String memberId, Buffer message) {
             Buffer sent = message.copy();
-            network.mesh().send(id, memberId, () -> Optional.ofNullable(living.get(memberId))
-                    .ifPresent(to -> to.consensus.receive(id, sent)));
+            network.mesh()
+                    .send(
+                            id,
+                            memberId,
+                            () -> Optional.ofNullable(living.get(memberId))
+                                    .ifPresent(to -> to.consensus.receive(id, sent)));
         }
 
         @Override
@@ -526,9 +531,11 @@ final class ConsensusSimulation {
         leaving.add(member.id);
         member.context.run(() -> {
             member.consensus.prepareToLeave();
-            member.context.after(scheduler.between(Duration.ZERO, Duration.ofMillis(500)), () -> member.consensus
-                    .leave()
-                    .onSuccess(left -> scheduler.world().run(() -> gone(member))));
+            member.context.after(
+                    scheduler.between(Duration.ZERO, Duration.ofMillis(500)),
+                    () -> member.consensus
+                            .leave()
+                            .onSuccess(left -> scheduler.world().run(() -> gone(member))));
         });
         endLater(member);
     }

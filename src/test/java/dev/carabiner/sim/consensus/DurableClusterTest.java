@@ -47,9 +47,10 @@ class DurableClusterTest {
     @CanIgnoreReturnValue
     private Duration servesWithin(PowerHosts hosts, List<Host> those, Duration bound) {
         long sinceNanos = scheduler.nowNanos();
-        BooleanSupplier served = () -> those.stream().allMatch(host -> host.running()
-                .filter(one -> one.countedNanos >= sinceNanos)
-                .isPresent());
+        BooleanSupplier served = () -> those.stream()
+                .allMatch(host -> host.running()
+                        .filter(one -> one.countedNanos >= sinceNanos)
+                        .isPresent());
         Duration took = scheduler.runUntil("service", bound, served);
         assertThat(hosts.history().violations()).isEmpty();
         return took;
@@ -169,8 +170,10 @@ class DurableClusterTest {
         Incarnation slow = leader(hosts);
         slow.host.disk.delaySyncs(Duration.ofMillis(200));
 
-        scheduler.runUntil("the leader steps down", Duration.ofSeconds(4), () -> !slow.consensus()
-                .isLeader());
+        scheduler.runUntil(
+                "the leader steps down",
+                Duration.ofSeconds(4),
+                () -> !slow.consensus().isLeader());
         scheduler.runFor(Duration.ofMillis(400));
 
         assertThat(leader(hosts)).isNotSameAs(slow);

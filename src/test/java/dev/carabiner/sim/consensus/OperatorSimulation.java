@@ -271,8 +271,10 @@ final class OperatorSimulation {
     }
 
     private void stop(List<Host> those, Consumer<Incarnation> how) {
-        await("Stuck", "a start", () -> hosts.all().stream()
-                .allMatch(host -> host.running().equals(host.process)));
+        await(
+                "Stuck",
+                "a start",
+                () -> hosts.all().stream().allMatch(host -> host.running().equals(host.process)));
         those.forEach(host -> host.running().ifPresent(process -> {
             process.moves = random.nextBoolean();
             how.accept(process);

@@ -54,8 +54,10 @@ final class OrderlyRestartTest {
     private void serves(PowerHosts hosts) {
         scheduler.runFor(Duration.ofMillis(100));
         long sinceNanos = scheduler.nowNanos();
-        scheduler.runUntil("service", Duration.ofSeconds(15), () -> hosts.running().stream()
-                .allMatch(one -> one.countedNanos >= sinceNanos));
+        scheduler.runUntil(
+                "service",
+                Duration.ofSeconds(15),
+                () -> hosts.running().stream().allMatch(one -> one.countedNanos >= sinceNanos));
         assertThat(hosts.history().violations()).isEmpty();
     }
 

@@ -144,9 +144,10 @@ final class PowerSimulation {
             case 14 -> some().forEach(host -> host.disk.failNextSync());
             case 15 -> one.ifPresent(process -> process.failing = true);
             case 16 ->
-                someOrAll().forEach(host -> host.running()
-                        .filter(process -> !process.leaving)
-                        .ifPresent(Incarnation::leave));
+                someOrAll()
+                        .forEach(host -> host.running()
+                                .filter(process -> !process.leaving)
+                                .ifPresent(Incarnation::leave));
             default -> hosts.all().forEach(host -> host.disk.heal());
         }
     }
@@ -283,8 +284,8 @@ final class PowerSimulation {
                         .mapToInt(frame -> 16 + frame.length())
                         .sum();
         int at = random.nextInt(beforeLastFrame);
-        victim.host.disk.put(
-                JournalFile.NAME, Optional.of(file.setByte(at, (byte) (file.getByte(at) ^ (1 << random.nextInt(8))))));
+        victim.host.disk.put(JournalFile.NAME, Optional.of(file.setByte(at, (byte)
+                (file.getByte(at) ^ (1 << random.nextInt(8))))));
         history.damages(victim.voter);
         hosts.start(victim.host);
         crash(someOrAll(), true);
@@ -316,8 +317,9 @@ final class PowerSimulation {
     private void servesWithout(Host away) {
         hosts.kill(away);
         long sinceNanos = scheduler.nowNanos();
-        boolean unused = await("service without host " + away.number, () -> hosts.running().stream()
-                .allMatch(process -> process.countedNanos >= sinceNanos));
+        boolean unused = await(
+                "service without host " + away.number,
+                () -> hosts.running().stream().allMatch(process -> process.countedNanos >= sinceNanos));
         hosts.start(away);
     }
 

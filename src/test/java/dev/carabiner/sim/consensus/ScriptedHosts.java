@@ -79,8 +79,10 @@ final class ScriptedHosts {
     void serve() {
         scheduler.runFor(Duration.ofMillis(100));
         long sinceNanos = scheduler.nowNanos();
-        scheduler.runUntil("service", Duration.ofSeconds(15), () -> hosts.running().stream()
-                .allMatch(process -> process.countedNanos >= sinceNanos));
+        scheduler.runUntil(
+                "service",
+                Duration.ofSeconds(15),
+                () -> hosts.running().stream().allMatch(process -> process.countedNanos >= sinceNanos));
         runFor(2);
         assertThat(hosts.history().violations()).isEmpty();
     }

@@ -24,8 +24,9 @@ public final class DowngradeCheck implements LockCheck {
                             && stand.held(lease.key().lock()).size() > 1) {
                         return Optional.of(lease.key() + " is a writer beside other leases in " + stand);
                     }
-                    Optional<HeldLease> other = stands.get(i - 1).same(lease).filter(before -> !before.request()
-                            .equals(lease.request()));
+                    Optional<HeldLease> other = stands.get(i - 1)
+                            .same(lease)
+                            .filter(before -> !before.request().equals(lease.request()));
                     if (other.isPresent() && !isDowngrade(history, other.get(), lease, stand)) {
                         return Optional.of(other.get() + " has become " + lease + " in " + stand);
                     }

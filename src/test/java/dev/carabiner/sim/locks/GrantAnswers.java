@@ -92,9 +92,10 @@ final class GrantAnswers {
             return close.token().equals(lease.token()) && mayClose(delivered(lease, arrived), close, endNanos);
         }
         return command instanceof LockCommand.Withdraw
-                && of(lease).stream().allMatch(told -> arrived.stream()
-                        .anyMatch(
-                                other -> other instanceof LockCommand.Withdraw undone && !isForAnother(told, undone)));
+                && of(lease).stream()
+                        .allMatch(told -> arrived.stream()
+                                .anyMatch(other ->
+                                        other instanceof LockCommand.Withdraw undone && !isForAnother(told, undone)));
     }
 
     /** The answers that a client may have got: no coordinator delivers what it has withdrawn. */

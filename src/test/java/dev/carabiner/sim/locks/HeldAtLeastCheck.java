@@ -16,12 +16,11 @@ public final class HeldAtLeastCheck implements LockCheck {
     public Optional<String> violation(LockHistory history) {
         for (Demand demand : history.demands()) {
             for (Call call : demand.calls) {
-                Optional<String> violation =
-                        switch (call.kind) {
-                            case RELEASE -> released(history, demand, call);
-                            case RENEW -> call.millis == 0 ? Optional.empty() : renewed(history, demand, call);
-                            default -> Optional.empty();
-                        };
+                Optional<String> violation = switch (call.kind) {
+                    case RELEASE -> released(history, demand, call);
+                    case RENEW -> call.millis == 0 ? Optional.empty() : renewed(history, demand, call);
+                    default -> Optional.empty();
+                };
                 if (violation.isPresent()) {
                     return violation.map(what -> call + ", sent at " + LockHistory.seconds(call.sentNanos) + " for "
                             + demand + " with a minimum hold of " + demand.options.atLeast() + ", " + what);

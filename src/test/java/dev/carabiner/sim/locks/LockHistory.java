@@ -268,10 +268,12 @@ public final class LockHistory implements SimBus.Tap, SimGroup.Events {
             }
         }
         if (message instanceof MemberMessage.HandedOver over) {
-            over.handed().ifPresent(part -> part.transfer()
-                    .waits()
-                    .forEach(moved -> handedTickets.putIfAbsent(
-                            moved.waiting().request().key(), moved.waiting().ticket())));
+            over.handed()
+                    .ifPresent(part -> part.transfer()
+                            .waits()
+                            .forEach(moved -> handedTickets.putIfAbsent(
+                                    moved.waiting().request().key(),
+                                    moved.waiting().ticket())));
         }
         if (message instanceof MemberMessage.Claimed claimed) {
             told.add(new Told(claimed.shard(), claimed.epoch(), to));

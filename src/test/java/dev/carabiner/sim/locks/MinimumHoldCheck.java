@@ -112,9 +112,11 @@ public final class MinimumHoldCheck implements LockCheck {
 
     /** What a handover leaves of the current term: all of it, unless it names less. Empty for other values. */
     private static Optional<Long> handedMillis(Stand stand, Keeping kept) {
-        return stand.state().filter(state -> state.owner().isEmpty()).flatMap(state -> stand.same(kept.lease())
-                .map(lease -> state.remainingMillis()
-                        .getOrDefault(lease.key(), Math.min(TERM_MILLIS, lease.minimumHoldMillis()))));
+        return stand.state()
+                .filter(state -> state.owner().isEmpty())
+                .flatMap(state -> stand.same(kept.lease())
+                        .map(lease -> state.remainingMillis()
+                                .getOrDefault(lease.key(), Math.min(TERM_MILLIS, lease.minimumHoldMillis()))));
     }
 
     private static Optional<String> reportedLost(LockHistory history, Keeping kept) {

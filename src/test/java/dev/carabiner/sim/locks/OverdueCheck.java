@@ -91,10 +91,11 @@ public final class OverdueCheck implements LockCheck {
                                 .flatMap(asked -> asked.arrivals.stream())
                                 .map(Asked.Arrival::atNanos)
                                 .collect(Collectors.toCollection(TreeSet::new))));
-        history.said().forEach(said -> Optional.ofNullable(history.asked().get(said.to()))
-                .flatMap(Asked::key)
-                .map(times::get)
-                .ifPresent(all -> all.add(said.atNanos())));
+        history.said()
+                .forEach(said -> Optional.ofNullable(history.asked().get(said.to()))
+                        .flatMap(Asked::key)
+                        .map(times::get)
+                        .ifPresent(all -> all.add(said.atNanos())));
         return times;
     }
 }

@@ -89,20 +89,19 @@ public final class SetCheck implements LockCheck {
         if (demand.refusal.isEmpty() || Math.min(demand.origin.goneNanos, demand.life().endingNanos) <= failed) {
             return Optional.empty();
         }
-        boolean caused =
-                switch (demand.refusal.get()) {
-                    case "held" -> demand.options.waiting().isZero();
-                    case "timeout" ->
-                        Duration.ofNanos((long) ((failed - demand.askedNanos) * (1 + history.drift())))
-                                        .plusMillis(ROUNDING_MILLIS)
-                                        .compareTo(demand.options.waiting())
-                                >= 0;
-                    case "lost" -> mayHaveLost(history, demand);
-                    case "unavailable" ->
-                        mayHaveLost(history, demand) || demand.calls.stream().anyMatch(call -> !call.heard(Outcome.OK));
-                    case "too_many" -> demand.calls.stream().anyMatch(call -> call.heard("too_many"));
-                    default -> false;
-                };
+        boolean caused = switch (demand.refusal.get()) {
+            case "held" -> demand.options.waiting().isZero();
+            case "timeout" ->
+                Duration.ofNanos((long) ((failed - demand.askedNanos) * (1 + history.drift())))
+                                .plusMillis(ROUNDING_MILLIS)
+                                .compareTo(demand.options.waiting())
+                        >= 0;
+            case "lost" -> mayHaveLost(history, demand);
+            case "unavailable" ->
+                mayHaveLost(history, demand) || demand.calls.stream().anyMatch(call -> !call.heard(Outcome.OK));
+            case "too_many" -> demand.calls.stream().anyMatch(call -> call.heard("too_many"));
+            default -> false;
+        };
         return caused
                 ? Optional.empty()
                 : Optional.of("fails with " + demand.refusal.get() + " at " + LockHistory.seconds(failed)

@@ -69,9 +69,11 @@ public final class TruthCheck implements LockCheck {
                         || leases.anyMatch(lease -> history.answers().of(lease).stream()
                                 .allMatch(told -> told.said().atNanos() >= call.sentNanos));
             case "conflict" ->
-                atOnce(stands, stand -> stand.findInUse(call.key)
-                        .filter(lease -> lease.request().mode() == LockMode.PERMIT)
-                        .isPresent());
+                atOnce(
+                        stands,
+                        stand -> stand.findInUse(call.key)
+                                .filter(lease -> lease.request().mode() == LockMode.PERMIT)
+                                .isPresent());
             default -> true;
         };
     }

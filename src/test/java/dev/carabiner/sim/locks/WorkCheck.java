@@ -41,10 +41,11 @@ public final class WorkCheck implements LockCheck {
                 holds.addAll(work.holds(span.fromNanos(), span.untilNanos()));
             }
         }
-        return ExclusionCheck.among(history.breaks().cutFrom(holds)).or(() -> history.works().stream()
-                .filter(work -> work.demand.kind != Demand.Kind.GET_LOCK && isToldLate(history, work))
-                .map(work -> work + " was told too late")
-                .findFirst());
+        return ExclusionCheck.among(history.breaks().cutFrom(holds))
+                .or(() -> history.works().stream()
+                        .filter(work -> work.demand.kind != Demand.Kind.GET_LOCK && isToldLate(history, work))
+                        .map(work -> work + " was told too late")
+                        .findFirst());
     }
 
     private long unprotectedNanos(LockHistory history, Work work) {

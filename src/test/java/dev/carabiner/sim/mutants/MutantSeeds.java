@@ -31,8 +31,9 @@ final class MutantSeeds {
     /** Writes the recorded seeds to {@code target}, with those that a hunt has found in their place. */
     static void write(MutantReport report) throws IOException {
         Map<String, Long> seeds = new TreeMap<>(read());
-        report.outcomes().forEach((mutant, caught) -> caught.flatMap(MutantHunt.Catch::seed)
-                .ifPresent(seed -> seeds.put(mutant.name(), seed)));
+        report.outcomes()
+                .forEach((mutant, caught) ->
+                        caught.flatMap(MutantHunt.Catch::seed).ifPresent(seed -> seeds.put(mutant.name(), seed)));
         Files.write(
                 Path.of("target", FILE),
                 seeds.entrySet().stream()

@@ -165,9 +165,13 @@ final class LockSimulation {
         Future<Void> rivalsServed = cluster.applications().startRivals();
         SimulationTwins twins = new SimulationTwins(cluster);
 
-        scheduler.world().runAfter(BULK_RENEWAL_DELAY, () -> cluster.anyRunning()
-                .filter(SimulationNode::hasJoined)
-                .ifPresent(node -> SimulationBulkRenewal.start(cluster.history(), node)));
+        scheduler
+                .world()
+                .runAfter(
+                        BULK_RENEWAL_DELAY,
+                        () -> cluster.anyRunning()
+                                .filter(SimulationNode::hasJoined)
+                                .ifPresent(node -> SimulationBulkRenewal.start(cluster.history(), node)));
         twins.start();
         storm.rage();
         twins.stop();
@@ -231,13 +235,14 @@ final class LockSimulation {
 
         void ask() {
             Call call = cluster.history().call("probe", Call.Kind.GET, key, node.id());
-            node.context().run(() -> node.get(call).onSuccess(outcome -> {
-                if (outcome.code().equals(Outcome.OK)) {
-                    answered = true;
-                } else {
-                    ask();
-                }
-            }));
+            node.context()
+                    .run(() -> node.get(call).onSuccess(outcome -> {
+                        if (outcome.code().equals(Outcome.OK)) {
+                            answered = true;
+                        } else {
+                            ask();
+                        }
+                    }));
         }
     }
 

@@ -122,9 +122,11 @@ final class SimulationApplications {
 
     /** Lets the client notice soon that a member has closed its sockets. */
     void disconnected(SimulationNode node) {
-        Stream.concat(client.stream(), rivals.stream()).forEach(running -> running.context()
-                .runAfter(scheduler.between(Duration.ZERO, Duration.ofSeconds(1)), () -> running.socket()
-                        .disconnected(node)));
+        Stream.concat(client.stream(), rivals.stream())
+                .forEach(running -> running.context()
+                        .runAfter(
+                                scheduler.between(Duration.ZERO, Duration.ofSeconds(1)),
+                                () -> running.socket().disconnected(node)));
     }
 
     /** Lets all applications end what they do, and starts no further one. */

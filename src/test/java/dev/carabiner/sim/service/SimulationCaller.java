@@ -163,9 +163,10 @@ final class SimulationCaller {
                 .onSuccess(lease -> {
                     // A caller that has cancelled leaves the lease to the library.
                     if (demand.cancelledNanos == HolderLife.NEVER && lease.isHeld()) {
-                        work(demand, lease).onSuccess(done -> lease.release()
-                                .onFailure(failure -> refused(demand, failure))
-                                .onComplete(over));
+                        work(demand, lease)
+                                .onSuccess(done -> lease.release()
+                                        .onFailure(failure -> refused(demand, failure))
+                                        .onComplete(over));
                     } else {
                         over.complete();
                     }

@@ -167,12 +167,11 @@ final class SimulationClient {
         boolean lasting = orphans && !profile.has(Fault.LOSS) && random().nextInt(2) == 0;
         long ttlMillis = lasting ? 30_000 : 1_000 + random().nextInt(9) * 1_000L;
         int kind = LOCKS.indexOf(key.lock());
-        LockMode mode =
-                switch (kind) {
-                    case 2 -> random().nextInt(3) == 0 ? LockMode.EXCLUSIVE : LockMode.SHARED;
-                    case 3 -> LockMode.PERMIT;
-                    default -> LockMode.EXCLUSIVE;
-                };
+        LockMode mode = switch (kind) {
+            case 2 -> random().nextInt(3) == 0 ? LockMode.EXCLUSIVE : LockMode.SHARED;
+            case 3 -> LockMode.PERMIT;
+            default -> LockMode.EXCLUSIVE;
+        };
         if (mode == LockMode.PERMIT && cluster.scheduler().seed() >= FIRST_SEED_WITH_MIXED_LIMITS) {
             int own = 2 + random().nextInt(4);
             return new LeaseRequest(

@@ -244,10 +244,11 @@ final class SimulationCluster {
                             return Future.succeededFuture();
                         },
                         () -> history.gone(node.id())));
-        node.context().run(() -> GracefulShutdown.run(steps).onSuccess(closed -> {
-            members.kill(node.member());
-            ended.run();
-        }));
+        node.context()
+                .run(() -> GracefulShutdown.run(steps).onSuccess(closed -> {
+                    members.kill(node.member());
+                    ended.run();
+                }));
     }
 
     /** Ends all members at once; their registers are lost too unless they are {@code kept}. */

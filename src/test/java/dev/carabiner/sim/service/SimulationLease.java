@@ -526,18 +526,20 @@ final class SimulationLease {
         if (ends) {
             client.ending(key());
         }
-        client.send(node, () -> operation
-                .apply(node)
-                .apply(call)
-                .onSuccess(outcome -> client.receive(() -> {
-                    heard(call, outcome);
-                    if (ends
-                            && !outcome.code().equals("unavailable")
-                            && !outcome.code().equals("bad_request")) {
-                        client.ended(key());
-                    }
-                    then.accept(outcome);
-                })));
+        client.send(
+                node,
+                () -> operation
+                        .apply(node)
+                        .apply(call)
+                        .onSuccess(outcome -> client.receive(() -> {
+                            heard(call, outcome);
+                            if (ends
+                                    && !outcome.code().equals("unavailable")
+                                    && !outcome.code().equals("bad_request")) {
+                                client.ended(key());
+                            }
+                            then.accept(outcome);
+                        })));
     }
 
     private void over() {

@@ -148,13 +148,16 @@ final class SimulationLongHolder {
         client.anyNode().ifPresent(node -> {
             Call call = client.history().call(client.name(), kind, key(), node.id());
             client.note(call.toString());
-            client.send(node, () -> operation
-                    .apply(node, call)
-                    .onSuccess(outcome -> client.receive(() -> {
-                        call.receivedNanos = Optional.of(client.scheduler().nowNanos());
-                        client.note(call + ": " + outcome);
-                        answer.tryComplete(outcome);
-                    })));
+            client.send(
+                    node,
+                    () -> operation
+                            .apply(node, call)
+                            .onSuccess(outcome -> client.receive(() -> {
+                                call.receivedNanos =
+                                        Optional.of(client.scheduler().nowNanos());
+                                client.note(call + ": " + outcome);
+                                answer.tryComplete(outcome);
+                            })));
         });
         client.after(ANSWER_TIMEOUT, () -> answer.tryComplete(Outcome.failure("unavailable", "no answer")));
         answer.future().onSuccess(outcome -> {

@@ -108,8 +108,9 @@ final class SimulationShutdown implements GracefulShutdown.Steps {
 
     /** A shutdown goes on after a step that fails or throws. Here that is a bug, so it fails the run. */
     private Future<Void> checked(Supplier<Future<Void>> step) {
-        return Future.<Void>succeededFuture().compose(now -> step.get()).onFailure(cause -> member.context()
-                .run(() -> {
+        return Future.<Void>succeededFuture()
+                .compose(now -> step.get())
+                .onFailure(cause -> member.context().run(() -> {
                     throw new AssertionError("the shutdown of " + member.id() + " failed", cause);
                 }));
     }

@@ -126,8 +126,9 @@ final class SimulationStorm {
                             () -> cluster.members().engine().heal());
                 });
             case WALL_CLOCK ->
-                cluster.anyRunning().ifPresent(node -> node.context()
-                        .shiftWallClock(scheduler.between(Duration.ofHours(-1), Duration.ofHours(1))));
+                cluster.anyRunning()
+                        .ifPresent(node -> node.context()
+                                .shiftWallClock(scheduler.between(Duration.ofHours(-1), Duration.ofHours(1))));
             case FICKLE_CLIENTS, SLOW_SOCKETS, IDS_AGAIN, SOCKETS_CHANGE, DEATH_AT_GRANT, CLOCK_BACK -> {}
             case CROSSED_GRANTS, CROWD, RECONNECTS, SHORT_MEMORY, ONE_VOTER, LOST_COMMITS -> {}
             case CLIENTS -> {
@@ -348,10 +349,14 @@ final class SimulationStorm {
     }
 
     private void soon(String member, Duration most, Consumer<SimulationNode> fault) {
-        scheduler.world().runAfter(scheduler.between(Duration.ZERO, most), () -> cluster.running().stream()
-                .filter(node -> storming && node.id().equals(member))
-                .findFirst()
-                .ifPresent(fault));
+        scheduler
+                .world()
+                .runAfter(
+                        scheduler.between(Duration.ZERO, most),
+                        () -> cluster.running().stream()
+                                .filter(node -> storming && node.id().equals(member))
+                                .findFirst()
+                                .ifPresent(fault));
     }
 
     private void cross(String owner, Push.GrantedFromQueue grant) {

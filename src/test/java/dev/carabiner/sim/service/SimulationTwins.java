@@ -35,8 +35,9 @@ final class SimulationTwins {
     void start() {
         if (!stopped) {
             List<LockName> locks = twoLocksOfOneShard(rounds++);
-            cluster.anyRunning().filter(SimulationNode::hasJoined).ifPresent(node -> node.context()
-                    .run(() -> {
+            cluster.anyRunning()
+                    .filter(SimulationNode::hasJoined)
+                    .ifPresent(node -> node.context().run(() -> {
                         SessionLeases socket = node.connect();
                         acquire(node, socket, locks.get(0), 1);
                         acquire(node, socket, locks.get(1), 0);

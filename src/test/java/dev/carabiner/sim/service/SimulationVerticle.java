@@ -60,11 +60,12 @@ final class SimulationVerticle {
 
     /** Runs a task on the verticle within that time of its start, unless it is stopping by then. */
     void whileDeployed(Duration most, Runnable task) {
-        started.future().onSuccess(now -> caller.loop().within(most, () -> {
-            if (!stopping.future().isComplete()) {
-                task.run();
-            }
-        }));
+        started.future()
+                .onSuccess(now -> caller.loop().within(most, () -> {
+                    if (!stopping.future().isComplete()) {
+                        task.run();
+                    }
+                }));
     }
 
     /** Lets {@code stop()} take up to 40 s, which is longer than all bounds of a shutdown together. */

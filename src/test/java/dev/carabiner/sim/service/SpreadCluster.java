@@ -161,12 +161,13 @@ final class SpreadCluster {
     void drain(Host host) {
         scheduler.note("drain " + host);
         running.remove(host);
-        host.context().run(() -> host.locks()
-                .beginToClose()
-                .eventually(() -> host.member().membership().leave())
-                .eventually(() -> after(host, Duration.ofSeconds(1)))
-                .eventually(host.locks()::close)
-                .onComplete(closed -> members.kill(host.member())));
+        host.context()
+                .run(() -> host.locks()
+                        .beginToClose()
+                        .eventually(() -> host.member().membership().leave())
+                        .eventually(() -> after(host, Duration.ofSeconds(1)))
+                        .eventually(host.locks()::close)
+                        .onComplete(closed -> members.kill(host.member())));
     }
 
     /** Breaks all leases of a lock, as an operator does. */

@@ -115,10 +115,15 @@ final class SpreadWork {
         void leave() {
             cluster.scheduler.note("a participant at " + host + " leaves");
             left = true;
-            joined.future().onSuccess(partitions -> host.loop().run(() -> partitions
-                    .close()
-                    .onComplete(closed -> cluster.check(
-                            active.values().stream().allMatch(host::hasLost), "ClosedMeansStopped", host, active))));
+            joined.future()
+                    .onSuccess(partitions -> host.loop()
+                            .run(() -> partitions
+                                    .close()
+                                    .onComplete(closed -> cluster.check(
+                                            active.values().stream().allMatch(host::hasLost),
+                                            "ClosedMeansStopped",
+                                            host,
+                                            active))));
         }
 
         @Override

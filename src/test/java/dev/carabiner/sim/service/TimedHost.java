@@ -58,9 +58,10 @@ final class TimedHost {
 
     /** An acquire that fails counts as a lost lease. */
     void acquire(String lock, Consumer<Lease> holder) {
-        member.context().run(() -> locks.acquire(lock, OPTIONS)
-                .onFailure(failure -> lostLeases++)
-                .onSuccess(holder::accept));
+        member.context()
+                .run(() -> locks.acquire(lock, OPTIONS)
+                        .onFailure(failure -> lostLeases++)
+                        .onSuccess(holder::accept));
     }
 
     /** Takes leases at different times, and renews them for ever. */

@@ -70,9 +70,11 @@ record Firewall(List<String> members) {
                         .toList()
                 : List.of();
         others.forEach(other -> require(isNetwork(other), file, other, "one IP address or network per line"));
-        others.stream().filter(Firewall::hasHostBits).forEach(other -> findings.notes()
-                .add(other + " in " + OTHERS + " admits its whole network. For that host alone, leave out "
-                        + other.substring(other.indexOf('/'))));
+        others.stream()
+                .filter(Firewall::hasHostBits)
+                .forEach(other -> findings.notes()
+                        .add(other + " in " + OTHERS + " admits its whole network. For that host alone, leave out "
+                                + other.substring(other.indexOf('/'))));
         return others;
     }
 

@@ -160,10 +160,14 @@ public final class VersionedRegister implements Register {
         if (value == null || known.aboveFloor() || !tokens.issuesTokens(name)) {
             return write(operation.apply(known.version()), next, value != null);
         }
-        return floorAt(known.version()).compose(floor -> floor.flatMap(least -> tokens.raise(name, value, least, false))
-                .map(raised -> write(operations.begin(new Operation.Write(name, known.version(), raised)), raised, true)
-                        .map(false))
-                .orElseGet(() -> write(operation.apply(known.version()), next, true)));
+        return floorAt(known.version())
+                .compose(floor -> floor.flatMap(least -> tokens.raise(name, value, least, false))
+                        .map(raised -> write(
+                                        operations.begin(new Operation.Write(name, known.version(), raised)),
+                                        raised,
+                                        true)
+                                .map(false))
+                        .orElseGet(() -> write(operation.apply(known.version()), next, true)));
     }
 
     /** A replica that has this version has each earlier floor, and a later floor raises the value itself. */

@@ -147,8 +147,9 @@ public record GenerationPolicy(
         QuorumLossPolicy.View view = member.view(nowNanos);
         switch (quorumLoss.decide(view)) {
             case STAY ->
-                quorumLoss.quorumLostReport(view).ifPresent(lost -> others.survivors()
-                        .announce(lost, nowNanos));
+                quorumLoss
+                        .quorumLostReport(view)
+                        .ifPresent(lost -> others.survivors().announce(lost, nowNanos));
             case LEAVE_UNSTARTED -> member.leaveGroup("it never started");
             case ABANDON -> member.abandonGroup("its voters are gone");
             case CONTINUE_ALONE ->

@@ -117,8 +117,9 @@ public final class QuorumLossPolicy {
         }
         return view.copy().isPresent()
                 ? Optional.of(new Packet.QuorumLost(present.group(), present.number(), 0, 0))
-                : view.seat().filter(Seat::mayHaveServed).map(seat -> seat.logEnd()
-                        .asQuorumLost());
+                : view.seat()
+                        .filter(Seat::mayHaveServed)
+                        .map(seat -> seat.logEnd().asQuorumLost());
     }
 
     private boolean isProvenLost(Generation present) {

@@ -80,8 +80,9 @@ final class FailureDetector {
     /** Returns the ids of this member, of the connected ones, and of those that may be reconnecting. */
     Set<String> alive() {
         long now = ticker.nanoTime();
-        mesh.connected().forEach(id -> mesh.addressOf(id)
-                .ifPresent(address -> seenNanos.put(new Incarnation(id, address), now)));
+        mesh.connected()
+                .forEach(id ->
+                        mesh.addressOf(id).ifPresent(address -> seenNanos.put(new Incarnation(id, address), now)));
         seenNanos.values().removeIf(seen -> now - seen >= RECONNECT_TIMEOUT.toNanos());
         Stream<String> others = seenNanos.keySet().stream()
                 .filter(seen -> !hasEnded(seen, Evidence.REFUSED))

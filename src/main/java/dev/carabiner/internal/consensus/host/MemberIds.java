@@ -64,16 +64,17 @@ final class MemberIds {
 
     /** Returns the consensus id of a peer; empty until its hello and address are known. */
     Optional<String> of(String process) {
-        return mesh.helloOf(process).flatMap(hello -> mesh.addressOf(process).map(address -> {
-            Incarnation incarnation = new Incarnation(process, address);
-            String directory = hello.notices().getOrDefault(DIRECTORY, "");
-            if (!DIRECTORY_ID.matcher(directory).matches()) {
-                return incarnation.toString();
-            }
-            String id = VoterIds.durable(directory, hello.name());
-            durable.put(id, incarnation);
-            return id;
-        }));
+        return mesh.helloOf(process)
+                .flatMap(hello -> mesh.addressOf(process).map(address -> {
+                    Incarnation incarnation = new Incarnation(process, address);
+                    String directory = hello.notices().getOrDefault(DIRECTORY, "");
+                    if (!DIRECTORY_ID.matcher(directory).matches()) {
+                        return incarnation.toString();
+                    }
+                    String id = VoterIds.durable(directory, hello.name());
+                    durable.put(id, incarnation);
+                    return id;
+                }));
     }
 
     List<String> connected() {

@@ -83,9 +83,12 @@ record MeshPeers(
                     mesh.address().host(),
                     member.options().zone().orElse("")));
         }
-        return ids.incarnationOf(id).flatMap(incarnation -> mesh.helloOf(incarnation.id())
-                .map(hello -> new Location(
-                        hello.name(), incarnation.host(), hello.notices().getOrDefault(ZONE, ""))));
+        return ids.incarnationOf(id)
+                .flatMap(incarnation -> mesh.helloOf(incarnation.id())
+                        .map(hello -> new Location(
+                                hello.name(),
+                                incarnation.host(),
+                                hello.notices().getOrDefault(ZONE, ""))));
     }
 
     @Override

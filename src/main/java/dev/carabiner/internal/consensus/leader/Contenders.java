@@ -196,9 +196,10 @@ public final class Contenders {
     /** Returns the priorities above 0 of this member and the connected ones. */
     public Map<String, Integer> priorities() {
         Map<String, Integer> priorities = new HashMap<>();
-        Stream.concat(Stream.of(self), peers.connected().stream()).forEach(id -> vitalsOf(id)
-                .filter(vitals -> vitals.priority() > 0)
-                .ifPresent(vitals -> priorities.put(id, vitals.priority())));
+        Stream.concat(Stream.of(self), peers.connected().stream())
+                .forEach(id -> vitalsOf(id)
+                        .filter(vitals -> vitals.priority() > 0)
+                        .ifPresent(vitals -> priorities.put(id, vitals.priority())));
         return priorities;
     }
 

@@ -134,42 +134,39 @@ public final class PacketCodec {
         BinaryReader in = new BinaryReader(bytes);
         in.readMark("packet");
         int kind = in.tag();
-        Packet packet =
-                switch (kind) {
-                    case RAFT -> {
-                        String group = in.text();
-                        yield new Packet.Raft(group, in.number(), RaftMessages.read(in, group, new Voter(from)));
-                    }
-                    case NO_LEADER -> new Packet.NoLeader(in.text(), in.number());
-                    case ANNOUNCEMENT -> announcement(in);
-                    case STATE_REQUEST -> new Packet.StateRequest(in.text(), in.number());
-                    case START -> start(in);
-                    case PIECE -> new Packet.Piece(start(in), in.smallNumber(), in.optional(BinaryReader::number));
-                    case PIECE_REQUEST -> new Packet.PieceRequest(generation(in), in.smallNumber());
-                    case BEGIN_ANEW -> new Packet.BeginAnew(in.text());
-                    case LEFT -> new Packet.Left(in.text(), in.number(), in.flag());
-                    case QUORUM_LOST -> new Packet.QuorumLost(in.text(), in.number(), in.smallNumber(), in.number());
-                    case RESTARTED -> new Packet.Restarted();
-                    case LOG_END ->
-                        new Packet.LogEnd(in.text(), in.number(), in.smallNumber(), in.smallNumber(), in.number());
-                    case CALL -> new Packet.Call(in.number(), in.text(), in.number(), OperationCodec.read(in));
-                    case REPLY -> new Packet.Reply(in.number(), result(in));
-                    case FRESH ->
-                        new Packet.Fresh(
-                                in.flag(), in.smallNumber(), in.list(BinaryReader::text), in.text(), in.number());
-                    case PROMISE -> new Packet.Promise(in.number());
-                    case PROMISE_RECALLED -> new Packet.PromiseRecalled(in.number());
-                    case PROMISE_RETURNED -> new Packet.PromiseReturned(in.number());
-                    case PROPOSAL -> new Packet.Proposal(in.number(), in.text());
-                    case PROPOSAL_ACCEPTED -> new Packet.ProposalAccepted(in.text());
-                    case PING -> new Packet.Ping(in.number());
-                    case PONG -> new Packet.Pong(in.number());
-                    case DISK_LAG -> new Packet.DiskLag(in.number());
-                    case LAG -> new Packet.Lag(Duration.ofNanos(in.number()), Duration.ofNanos(in.number()), in.flag());
-                    case PROBE -> new Packet.Probe(in.number());
-                    case PROBE_REPLY -> new Packet.ProbeReply(in.number(), Vitals.read(in));
-                    default -> throw new IllegalArgumentException("packet of kind " + kind + " (expected: 1 to 26)");
-                };
+        Packet packet = switch (kind) {
+            case RAFT -> {
+                String group = in.text();
+                yield new Packet.Raft(group, in.number(), RaftMessages.read(in, group, new Voter(from)));
+            }
+            case NO_LEADER -> new Packet.NoLeader(in.text(), in.number());
+            case ANNOUNCEMENT -> announcement(in);
+            case STATE_REQUEST -> new Packet.StateRequest(in.text(), in.number());
+            case START -> start(in);
+            case PIECE -> new Packet.Piece(start(in), in.smallNumber(), in.optional(BinaryReader::number));
+            case PIECE_REQUEST -> new Packet.PieceRequest(generation(in), in.smallNumber());
+            case BEGIN_ANEW -> new Packet.BeginAnew(in.text());
+            case LEFT -> new Packet.Left(in.text(), in.number(), in.flag());
+            case QUORUM_LOST -> new Packet.QuorumLost(in.text(), in.number(), in.smallNumber(), in.number());
+            case RESTARTED -> new Packet.Restarted();
+            case LOG_END -> new Packet.LogEnd(in.text(), in.number(), in.smallNumber(), in.smallNumber(), in.number());
+            case CALL -> new Packet.Call(in.number(), in.text(), in.number(), OperationCodec.read(in));
+            case REPLY -> new Packet.Reply(in.number(), result(in));
+            case FRESH ->
+                new Packet.Fresh(in.flag(), in.smallNumber(), in.list(BinaryReader::text), in.text(), in.number());
+            case PROMISE -> new Packet.Promise(in.number());
+            case PROMISE_RECALLED -> new Packet.PromiseRecalled(in.number());
+            case PROMISE_RETURNED -> new Packet.PromiseReturned(in.number());
+            case PROPOSAL -> new Packet.Proposal(in.number(), in.text());
+            case PROPOSAL_ACCEPTED -> new Packet.ProposalAccepted(in.text());
+            case PING -> new Packet.Ping(in.number());
+            case PONG -> new Packet.Pong(in.number());
+            case DISK_LAG -> new Packet.DiskLag(in.number());
+            case LAG -> new Packet.Lag(Duration.ofNanos(in.number()), Duration.ofNanos(in.number()), in.flag());
+            case PROBE -> new Packet.Probe(in.number());
+            case PROBE_REPLY -> new Packet.ProbeReply(in.number(), Vitals.read(in));
+            default -> throw new IllegalArgumentException("packet of kind " + kind + " (expected: 1 to 26)");
+        };
         in.end();
         return packet;
     }

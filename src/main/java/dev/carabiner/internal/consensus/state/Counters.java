@@ -177,8 +177,9 @@ public final class Counters {
         out.list(values.entrySet(), (to, each) -> to.text(each.getKey()).number(each.getValue()));
         out.list(sessions.entrySet(), (to, each) -> {
             to.text(each.getKey()).number(each.getValue().lowestOpen());
-            to.list(each.getValue().results().entrySet(), (on, result) -> on.number(result.getKey())
-                    .number(result.getValue()));
+            to.list(
+                    each.getValue().results().entrySet(),
+                    (on, result) -> on.number(result.getKey()).number(result.getValue()));
         });
     }
 

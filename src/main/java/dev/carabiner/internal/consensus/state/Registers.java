@@ -65,8 +65,12 @@ public final class Registers {
     private boolean applyIfMatches(Version at, Operation operation) {
         if (operation instanceof Operation.Extend extend) {
             Entry present = entries.getOrDefault(extend.register(), NOTHING);
-            return replace(extend.register(), present, extend.expected(), at, () -> present.value()
-                    .plus(extend.more()));
+            return replace(
+                    extend.register(),
+                    present,
+                    extend.expected(),
+                    at,
+                    () -> present.value().plus(extend.more()));
         }
         if (operation instanceof Operation.Write write) {
             Entry present = entries.getOrDefault(write.register(), NOTHING);

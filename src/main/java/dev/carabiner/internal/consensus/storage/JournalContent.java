@@ -189,8 +189,9 @@ public final class JournalContent {
 
     /** Returns the directory's id: a new one after damage, as a voter must never lose state. */
     public String nextId(RandomGenerator random) {
-        return head.filter(found -> damage().isEmpty()).map(JournalHead::id).orElseGet(() -> HexFormat.of()
-                .toHexDigits(random.nextLong()));
+        return head.filter(found -> damage().isEmpty())
+                .map(JournalHead::id)
+                .orElseGet(() -> HexFormat.of().toHexDigits(random.nextLong()));
     }
 
     /** Returns the next {@link JournalHead#firstNumber}. Uses the clock in case of an old copy. */

@@ -59,8 +59,10 @@ public final class JournalRecords {
     }
 
     static void names(BinaryWriter out, Map<String, String> names) {
-        out.tag(NAMES).list(new TreeMap<>(names).entrySet(), (to, each) -> to.text(each.getKey())
-                .text(each.getValue()));
+        out.tag(NAMES)
+                .list(
+                        new TreeMap<>(names).entrySet(),
+                        (to, each) -> to.text(each.getKey()).text(each.getValue()));
     }
 
     static void format(BinaryWriter out, int format) {
@@ -113,15 +115,17 @@ public final class JournalRecords {
 
     private static void head(BinaryWriter out, JournalHead head) {
         out.tag(HEAD).text(head.id()).text(head.name());
-        out.list(new TreeMap<>(head.settings()).entrySet(), (to, each) -> to.text(each.getKey())
-                .text(each.getValue()));
+        out.list(
+                new TreeMap<>(head.settings()).entrySet(),
+                (to, each) -> to.text(each.getKey()).text(each.getValue()));
         out.number(head.firstNumber());
     }
 
     private static void left(BinaryWriter out, LeftGroups left) {
         out.tag(LEFT);
-        out.list(new TreeMap<>(left.reached()).entrySet(), (to, each) -> to.text(each.getKey())
-                .number(each.getValue()));
+        out.list(
+                new TreeMap<>(left.reached()).entrySet(),
+                (to, each) -> to.text(each.getKey()).number(each.getValue()));
         out.list(new TreeSet<>(left.served()), BinaryWriter::text).text(left.last());
     }
 

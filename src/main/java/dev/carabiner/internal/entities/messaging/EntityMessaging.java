@@ -236,8 +236,11 @@ public final class EntityMessaging implements Entities {
 
     private Future<Message<Object>> submit(KeyedRequest request) {
         Optional<Step> step = StepContexts.current(messaging.vertx());
-        return messaging.submit(request, translate, (context, traced, response) -> senderOf(context)
-                .submit(new Outgoing(context, traced, step, response), options.maxWaiting()));
+        return messaging.submit(
+                request,
+                translate,
+                (context, traced, response) ->
+                        senderOf(context).submit(new Outgoing(context, traced, step, response), options.maxWaiting()));
     }
 
     private EntitySender senderOf(Context context) {

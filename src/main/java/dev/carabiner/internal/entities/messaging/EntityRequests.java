@@ -68,8 +68,11 @@ public final class EntityRequests {
 
     /** Returns the result of {@code entity.hosts}. */
     public Future<JsonObject> hosts(String entity) {
-        return CallerPromise.call(vertx, context, () -> survey.levels(entity)
-                .map(hosts -> JsonObject.of("entity", entity, "hosts", new JsonArray(hosts))));
+        return CallerPromise.call(
+                vertx,
+                context,
+                () -> survey.levels(entity)
+                        .map(hosts -> JsonObject.of("entity", entity, "hosts", new JsonArray(hosts))));
     }
 
     private Future<JsonObject> send(EntityArgs args, String caller, Buffer message) {

@@ -23,11 +23,14 @@ public final class HttpRoutes {
     /** @param gateway returns the gateway of the current context */
     public HttpRoutes(Contract contract, Supplier<HttpGateway> gateway, Health health) {
         contract.endpoints()
-                .forEach(endpoint -> add(endpoint.method(), endpoint.path(), (request, names) -> gateway.get()
-                        .operate(request, names, endpoint)));
+                .forEach(endpoint -> add(
+                        endpoint.method(),
+                        endpoint.path(),
+                        (request, names) -> gateway.get().operate(request, names, endpoint)));
         ServedDocument document = new ServedDocument(contract.document());
-        get("/openapi.yaml", (request, names) -> request.exchange()
-                .respond(document.at(request.origin(), request.base())));
+        get(
+                "/openapi.yaml",
+                (request, names) -> request.exchange().respond(document.at(request.origin(), request.base())));
         get("/asyncapi.yaml", (request, names) -> request.exchange().respond(contract.messages()));
         Dashboard dashboard = new Dashboard();
         get("/", (request, names) -> dashboard.page(request.exchange()));

@@ -41,8 +41,9 @@ final class GatewayTls {
                 .setSslHandshakeTimeout(HANDSHAKE_TIMEOUT_SECONDS)
                 .setSslHandshakeTimeoutUnit(TimeUnit.SECONDS);
         CIPHERS.forEach(options::addEnabledCipherSuite);
-        identity.authoritiesPem().ifPresent(authorities -> options.setClientAuth(ClientAuth.REQUIRED)
-                .setTrustOptions(accepting(authorities)));
+        identity.authoritiesPem()
+                .ifPresent(authorities ->
+                        options.setClientAuth(ClientAuth.REQUIRED).setTrustOptions(accepting(authorities)));
     }
 
     /** The same options, for a running server. */

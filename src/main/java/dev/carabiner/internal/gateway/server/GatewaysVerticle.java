@@ -127,14 +127,15 @@ final class GatewaysVerticle extends VerticleBase {
     private Future<?> open(OwnRoutes routes) {
         web.open(limiter);
         Caller cluster = Caller.inside(settings.auth(), Subject.CLUSTER, "event bus");
-        return listen(routes).compose(server -> EventBusGateway.open(vertx, observed(Gateway.BUS), cluster)
-                .map(bus -> {
-                    if (watch.observer() != GatewayObserver.NONE) {
-                        LoopDelay.measure(new VertxTimers(vertx), watch.observer()::loopDelay);
-                    }
-                    open = Optional.of(new Open(bus, server));
-                    return bus;
-                }));
+        return listen(routes)
+                .compose(server -> EventBusGateway.open(vertx, observed(Gateway.BUS), cluster)
+                        .map(bus -> {
+                            if (watch.observer() != GatewayObserver.NONE) {
+                                LoopDelay.measure(new VertxTimers(vertx), watch.observer()::loopDelay);
+                            }
+                            open = Optional.of(new Open(bus, server));
+                            return bus;
+                        }));
     }
 
     private Future<Optional<HttpServer>> listen(OwnRoutes routes) {

@@ -51,10 +51,16 @@ public final class BridgeGateway {
      */
     public static void mount(Router router, Supplier<WebSocketGateway> sockets) {
         RawRoute.add(router, Set.of(), "/eventbus/info", (request, names) -> info(request.exchange()));
-        RawRoute.add(router, Set.of(), "/eventbus/websocket", (request, names) -> sockets.get()
-                .accept(request, new BridgeFrames(BridgeFrames.Framing.NONE)));
-        RawRoute.add(router, Set.of(), "/eventbus/{server}/{session}/websocket", (request, names) -> sockets.get()
-                .accept(request, new BridgeFrames(BridgeFrames.Framing.SOCKJS)));
+        RawRoute.add(
+                router,
+                Set.of(),
+                "/eventbus/websocket",
+                (request, names) -> sockets.get().accept(request, new BridgeFrames(BridgeFrames.Framing.NONE)));
+        RawRoute.add(
+                router,
+                Set.of(),
+                "/eventbus/{server}/{session}/websocket",
+                (request, names) -> sockets.get().accept(request, new BridgeFrames(BridgeFrames.Framing.SOCKJS)));
     }
 
     private static void info(Exchange exchange) {

@@ -189,8 +189,9 @@ public final class HolderLease implements Lease, Holding {
     @Override
     public Future<Void> release() {
         Promise<Void> promise = context.batchedPromise();
-        context.run(() -> releaseHere().onComplete(promise), () -> releaseAfterTheEnd()
-                .onComplete(promise));
+        context.run(
+                () -> releaseHere().onComplete(promise),
+                () -> releaseAfterTheEnd().onComplete(promise));
         return promise.future();
     }
 

@@ -80,8 +80,9 @@ public final class HolderLeaseSet implements LeaseSet, Holding {
     @Override
     public Future<Void> release() {
         Promise<Void> promise = context.promise();
-        context.run(() -> releaseHere().onComplete(promise), () -> releaseEach(HolderLease::releaseAfterTheEnd)
-                .onComplete(promise));
+        context.run(
+                () -> releaseHere().onComplete(promise),
+                () -> releaseEach(HolderLease::releaseAfterTheEnd).onComplete(promise));
         return promise.future();
     }
 
@@ -93,10 +94,12 @@ public final class HolderLeaseSet implements LeaseSet, Holding {
     private Future<Void> releaseEach(Function<HolderLease, Future<Void>> how) {
         List<Future<Void>> releases = leases.stream().map(how).toList();
         // A loss matters more to the caller than any other failure.
-        return Future.join(releases).<Void>mapEmpty().recover(failure -> releases.stream()
-                .filter(release -> ServiceErrors.is(ErrorCode.LOST, release.cause()))
-                .findFirst()
-                .orElseGet(() -> Future.failedFuture(failure)));
+        return Future.join(releases)
+                .<Void>mapEmpty()
+                .recover(failure -> releases.stream()
+                        .filter(release -> ServiceErrors.is(ErrorCode.LOST, release.cause()))
+                        .findFirst()
+                        .orElseGet(() -> Future.failedFuture(failure)));
     }
 
     @Override

@@ -165,8 +165,9 @@ public final class WaitReclaimer {
                     .map(WaitReclaimer.this::toWait)
                     .toList();
             LockCommand reclaim = new LockCommand.Reclaim(origin, message.part(), waits);
-            message.owner().or(() -> router.ownerOf(message.shard())).ifPresent(owner -> router.outbox()
-                    .sendOneWay(owner, message.shard(), reclaim));
+            message.owner()
+                    .or(() -> router.ownerOf(message.shard()))
+                    .ifPresent(owner -> router.outbox().sendOneWay(owner, message.shard(), reclaim));
         }
     }
 }

@@ -113,8 +113,11 @@ public final class NestedWaits {
     /** Returns the old waits of all members that respond, oldest first. */
     Future<List<NestedWait>> queryAll() {
         List<NestedWait> all = new ArrayList<>();
-        return surveys.queryAll(TOPIC, new JsonObject(), (member, response) -> Surveys.objects(response, TOPIC)
-                        .forEach(wait -> all.add(NestedWait.from(member.id(), wait))))
+        return surveys.queryAll(
+                        TOPIC,
+                        new JsonObject(),
+                        (member, response) -> Surveys.objects(response, TOPIC)
+                                .forEach(wait -> all.add(NestedWait.from(member.id(), wait))))
                 .map(silent -> all.stream()
                         .sorted(Comparator.comparingLong(NestedWait::waitedMillis)
                                 .reversed())

@@ -60,8 +60,9 @@ final class WaitGraph {
         for (NestedWait wait : waits) {
             if (stuck.putIfAbsent(wait.request().key(), wait) == null) {
                 byLock.computeIfAbsent(wait.lock(), first -> new ArrayList<>()).add(wait);
-                wait.holding().forEach(held -> pinnedBy.computeIfAbsent(held, first -> new ArrayList<>())
-                        .add(wait));
+                wait.holding()
+                        .forEach(held -> pinnedBy.computeIfAbsent(held, first -> new ArrayList<>())
+                                .add(wait));
             }
         }
         reduce();
@@ -118,9 +119,10 @@ final class WaitGraph {
         }
         // Two waits that reach themselves and the same set of waits also reach each other.
         Map<BitSet, List<Blocked>> cycles = new LinkedHashMap<>();
-        IntStream.range(0, all.size()).filter(one -> reach.get(one).get(one)).forEach(one -> cycles.computeIfAbsent(
-                        reach.get(one), first -> new ArrayList<>())
-                .add(all.get(one)));
+        IntStream.range(0, all.size())
+                .filter(one -> reach.get(one).get(one))
+                .forEach(one -> cycles.computeIfAbsent(reach.get(one), first -> new ArrayList<>())
+                        .add(all.get(one)));
         return List.copyOf(cycles.values());
     }
 

@@ -183,8 +183,9 @@ final class BinaryReplies {
         @Override
         public BinaryWriter broken(LockReply.Broken reply) {
             return out.tag(BROKEN)
-                    .list(reply.leases(), (w, lease) -> w.number(lease.token().value())
-                            .text(lease.holder()));
+                    .list(
+                            reply.leases(),
+                            (w, lease) -> w.number(lease.token().value()).text(lease.holder()));
         }
 
         @Override

@@ -226,8 +226,9 @@ public final class MemberMessageCodec {
                     w.number(moved.ageMillis());
                 })
                 .number(handed.transfer().graceMillis())
-                .list(handed.closedBelow().entrySet(), (w, coordinator) -> w.id(coordinator.getKey())
-                        .number(coordinator.getValue()));
+                .list(
+                        handed.closedBelow().entrySet(),
+                        (w, coordinator) -> w.id(coordinator.getKey()).number(coordinator.getValue()));
         BinaryCommands.writePart(out, handed.part());
         out.number(handed.waitParts());
     }

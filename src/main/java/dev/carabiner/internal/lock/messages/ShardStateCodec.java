@@ -45,9 +45,10 @@ public final class ShardStateCodec {
                 .list(coordinators.keySet(), BinaryWriter::id)
                 .list(leases, (out, lease) -> {
                     BinaryLocks.writeLease(out, lease);
-                    out.list(lease.undoableBy(), (w, invocation) -> w.number(
-                                    coordinators.getOrDefault(invocation.coordinator(), 0))
-                            .number(invocation.number()));
+                    out.list(
+                            lease.undoableBy(),
+                            (w, invocation) -> w.number(coordinators.getOrDefault(invocation.coordinator(), 0))
+                                    .number(invocation.number()));
                 })
                 .list(state.remainingMillis().entrySet(), (out, left) -> {
                     BinaryLocks.writeKey(out, left.getKey());

@@ -200,9 +200,10 @@ final class Acquires {
     private Optional<Waiter> firstConflictingWait(LeaseRequest request) {
         LockName lock = request.key().lock();
         Predicate<Waiter> conflicts = waiter -> !waiter.request.canUseSameLockAs(request);
-        return soft.waits.head(lock).filter(conflicts).or(() -> soft.waits
-                .firstWithFixedLimit(lock)
-                .filter(conflicts));
+        return soft.waits
+                .head(lock)
+                .filter(conflicts)
+                .or(() -> soft.waits.firstWithFixedLimit(lock).filter(conflicts));
     }
 
     /**

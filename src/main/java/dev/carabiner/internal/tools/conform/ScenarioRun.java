@@ -41,8 +41,10 @@ final class ScenarioRun {
         this.vertx = vertx;
         this.scenario = scenario;
         this.spent = spent;
-        this.locks = new ScriptedLocks(scenario.longestWait(), scenario.busy(), (socket, change) -> sockets.get(socket)
-                .tell("lock.changed", change));
+        this.locks = new ScriptedLocks(
+                scenario.longestWait(),
+                scenario.busy(),
+                (socket, change) -> sockets.get(socket).tell("lock.changed", change));
     }
 
     Scenario scenario() {

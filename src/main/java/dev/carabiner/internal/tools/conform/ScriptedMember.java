@@ -138,8 +138,9 @@ final class ScriptedMember extends VerticleBase {
     private void accept(ServerWebSocket socket) {
         String member = memberAt(socket.localAddress());
         String other = "http://127.0.0.1:" + (member.equals(MEMBER) ? otherPort : port);
-        run.ifPresentOrElse(present -> present.accept(socket, member, List.of(other)), () -> socket.close()
-                .onFailure(gone -> {}));
+        run.ifPresentOrElse(
+                present -> present.accept(socket, member, List.of(other)),
+                () -> socket.close().onFailure(gone -> {}));
     }
 
     private String memberAt(SocketAddress reached) {

@@ -22,9 +22,11 @@ final class LockScene {
     }
 
     Future<Tally> play(List<Carabiner> members, Outside outside) {
-        return SharedNumber.of(members.get(0).vertx()).compose(number -> workers(members, outside, number)
-                .compose(workers -> withLock(number, workers).compose(locked -> withoutLock(number, workers)
-                        .map(unlocked -> new Tally(workers.size(), locked, unlocked)))));
+        return SharedNumber.of(members.get(0).vertx())
+                .compose(number -> workers(members, outside, number)
+                        .compose(workers -> withLock(number, workers)
+                                .compose(locked -> withoutLock(number, workers)
+                                        .map(unlocked -> new Tally(workers.size(), locked, unlocked)))));
     }
 
     private static Future<List<Worker>> workers(List<Carabiner> members, Outside outside, SharedNumber number) {
@@ -80,10 +82,12 @@ final class LockScene {
     private Future<Integer> withoutLock(SharedNumber number, List<Worker> workers) {
         out.println(palette.strong("3. For comparison, NO LOCK: the same five workers"));
         out.println();
-        return count(number, script -> Future.join(workers.stream()
-                                .map(worker -> worker.addUnlocked(script))
-                                .toList())
-                        .mapEmpty())
+        return count(
+                        number,
+                        script -> Future.join(workers.stream()
+                                        .map(worker -> worker.addUnlocked(script))
+                                        .toList())
+                                .mapEmpty())
                 .onSuccess(this::verdict);
     }
 

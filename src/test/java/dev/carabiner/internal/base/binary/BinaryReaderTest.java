@@ -65,8 +65,9 @@ final class BinaryReaderTest {
 
     @net.jqwik.api.Provide
     net.jqwik.api.Arbitrary<String> texts() {
-        return net.jqwik.api.Arbitraries.strings().all().filter(text -> text.codePoints()
-                .noneMatch(c -> c >= 0xD800 && c <= 0xDFFF));
+        return net.jqwik.api.Arbitraries.strings()
+                .all()
+                .filter(text -> text.codePoints().noneMatch(c -> c >= 0xD800 && c <= 0xDFFF));
     }
 
     @Test

@@ -43,8 +43,9 @@ class DeadlinesTest {
         Future<String> bounded = deadlines.within(LIMIT, "read", call.future());
         time.passMillis(100);
         assertThat(bounded.cause())
-                .isInstanceOfSatisfying(OperationFailure.class, failure -> assertThat(failure.code())
-                        .isEqualTo(ErrorCode.UNAVAILABLE))
+                .isInstanceOfSatisfying(
+                        OperationFailure.class,
+                        failure -> assertThat(failure.code()).isEqualTo(ErrorCode.UNAVAILABLE))
                 .hasMessage("read: no response within 100 ms");
         call.complete("late");
         assertThat(bounded.failed()).isTrue();

@@ -56,8 +56,9 @@ class JoiningTest {
         joining.receive("b", new Packet.Fresh(false, 0, List.of(), "", 0), Optional.empty());
         joining.tick(VotingStatus.ELIGIBLE, new GenerationTracker("a"));
 
-        assertThat(formed).singleElement().satisfies(first -> assertThat(first.voters())
-                .containsExactly("a"));
+        assertThat(formed)
+                .singleElement()
+                .satisfies(first -> assertThat(first.voters()).containsExactly("a"));
     }
 
     /** Members that all know one address only would not find each other. */

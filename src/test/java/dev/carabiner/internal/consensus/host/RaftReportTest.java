@@ -333,9 +333,12 @@ class RaftReportTest {
 
     private static RaftStatus report(
             ConsensusStatus status, VoterPlan plan, JoinList list, UnaryOperator<String> names) {
-        return RaftReport.of(status, plan, list, names, id -> Optional.of(id)
-                .filter(any -> !VoterIds.isDurable(id))
-                .map(Incarnation::of));
+        return RaftReport.of(
+                status,
+                plan,
+                list,
+                names,
+                id -> Optional.of(id).filter(any -> !VoterIds.isDurable(id)).map(Incarnation::of));
     }
 
     @Test

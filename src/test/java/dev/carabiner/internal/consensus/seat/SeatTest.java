@@ -313,8 +313,9 @@ class SeatTest {
 
         time.pass(Duration.ofMillis(200));
 
-        assertThat(appends()).isNotEmpty().allSatisfy(append -> assertThat(append.getCommitIndex())
-                .isEqualTo(3));
+        assertThat(appends())
+                .isNotEmpty()
+                .allSatisfy(append -> assertThat(append.getCommitIndex()).isEqualTo(3));
     }
 
     @Test

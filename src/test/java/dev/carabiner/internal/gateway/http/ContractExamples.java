@@ -34,9 +34,10 @@ final class ContractExamples {
     Set<String> routes() {
         TreeSet<String> routes = new TreeSet<>();
         JsonObject paths = document.getJsonObject("paths");
-        paths.fieldNames().forEach(path -> paths.getJsonObject(path).fieldNames().stream()
-                .filter(method -> !method.equals("parameters"))
-                .forEach(method -> routes.add(method.toUpperCase(Locale.ROOT) + " " + path)));
+        paths.fieldNames()
+                .forEach(path -> paths.getJsonObject(path).fieldNames().stream()
+                        .filter(method -> !method.equals("parameters"))
+                        .forEach(method -> routes.add(method.toUpperCase(Locale.ROOT) + " " + path)));
         return routes;
     }
 

@@ -160,8 +160,8 @@ class BridgeGatewayIT {
     void message_forTheBus_doesNotGetThere() throws Exception {
         List<String> heard = new java.util.concurrent.CopyOnWriteArrayList<>();
         List<String> addresses = List.of("carabiner.ring", "carabiner.keyed", "app", "carabiner.events.locks");
-        addresses.forEach(
-                address -> vertx.eventBus().consumer(address, message -> heard.add(address + " " + message.body())));
+        addresses.forEach(address ->
+                vertx.eventBus().consumer(address, message -> heard.add(address + " " + message.body())));
         try (RawPeer peer = connected()) {
             for (String address : addresses) {
                 for (String type : List.of("send", "publish")) {

@@ -210,31 +210,30 @@ class DecoderFuzzTest {
     private static boolean arguments(Chance chance) {
         String op = chance.op();
         JsonObject args = JsonText.object("args", chance.args(op));
-        Object read =
-                switch (Op.parse(op)) {
-                    case LOCK_ACQUIRE -> AcquireArgs.parse(args, BOUNDS);
-                    case LOCK_RENEW -> RenewArgs.parse(args, BOUNDS);
-                    case LOCK_RELEASE -> ReleaseArgs.parse(args, BOUNDS);
-                    case LOCK_RENEW_ALL -> RenewAllArgs.parse(args);
-                    case LOCK_DOWNGRADE, LOCK_CANCEL -> LeaseArgs.parse(args);
-                    case LOCK_GET -> LockArgs.parse(args);
-                    case LOCK_HISTORY -> HistoryArgs.parse(args);
-                    case LOCK_DEADLOCKS -> NoArgs.parse(args);
-                    case ENTITY_REQUEST -> EntityArgs.parse(args);
-                    case ENTITY_HOSTS -> EntityArgs.parseName(args);
-                    case COUNTER_GET -> CounterArgs.parseGet(args);
-                    case COUNTER_ADD -> CounterArgs.parseAdd(args);
-                    case COUNTER_COMPARE_AND_SET -> CounterArgs.parseCompareAndSet(args);
-                    case LOCK_LIST, LOCK_NAMES -> ListArgs.parse(args);
-                    case LOCK_CHECK -> CheckArgs.parse(args);
-                    case LOCK_BREAK -> BreakArgs.parse(args);
-                    case RING_OWNER -> OwnerArgs.parse(args);
-                    case RING_DIFF -> DiffArgs.parse(args);
-                    case CLUSTER_BEGIN_ANEW -> BeginAnewArgs.parse(args);
-                    case MEMBERS_DRAIN -> DrainArgs.parse(args);
-                    case WATCH_START, WATCH_STOP -> WatchArgs.parse(args);
-                    case RING_GET, MEMBERS_LIST, CLUSTER_GET, CLUSTER_HEALTH -> NoArgs.parse(args);
-                };
+        Object read = switch (Op.parse(op)) {
+            case LOCK_ACQUIRE -> AcquireArgs.parse(args, BOUNDS);
+            case LOCK_RENEW -> RenewArgs.parse(args, BOUNDS);
+            case LOCK_RELEASE -> ReleaseArgs.parse(args, BOUNDS);
+            case LOCK_RENEW_ALL -> RenewAllArgs.parse(args);
+            case LOCK_DOWNGRADE, LOCK_CANCEL -> LeaseArgs.parse(args);
+            case LOCK_GET -> LockArgs.parse(args);
+            case LOCK_HISTORY -> HistoryArgs.parse(args);
+            case LOCK_DEADLOCKS -> NoArgs.parse(args);
+            case ENTITY_REQUEST -> EntityArgs.parse(args);
+            case ENTITY_HOSTS -> EntityArgs.parseName(args);
+            case COUNTER_GET -> CounterArgs.parseGet(args);
+            case COUNTER_ADD -> CounterArgs.parseAdd(args);
+            case COUNTER_COMPARE_AND_SET -> CounterArgs.parseCompareAndSet(args);
+            case LOCK_LIST, LOCK_NAMES -> ListArgs.parse(args);
+            case LOCK_CHECK -> CheckArgs.parse(args);
+            case LOCK_BREAK -> BreakArgs.parse(args);
+            case RING_OWNER -> OwnerArgs.parse(args);
+            case RING_DIFF -> DiffArgs.parse(args);
+            case CLUSTER_BEGIN_ANEW -> BeginAnewArgs.parse(args);
+            case MEMBERS_DRAIN -> DrainArgs.parse(args);
+            case WATCH_START, WATCH_STOP -> WatchArgs.parse(args);
+            case RING_GET, MEMBERS_LIST, CLUSTER_GET, CLUSTER_HEALTH -> NoArgs.parse(args);
+        };
         assertThat(read).isNotNull();
         return true;
     }

@@ -315,9 +315,11 @@ class WebSocketGatewayIT {
         assertThat(closeCodeAfter(RawPeer.TEXT, " ".repeat(FRAME + 1).getBytes(StandardCharsets.UTF_8)))
                 .isEqualTo(1009);
         assertThat(closeCodeAfter(RawPeer.CONTINUATION, new byte[] {'x'})).isEqualTo(1002);
-        Await.until("all ended by the server", () -> operations
-                .closes()
-                .equals(List.of(Close.BY_SERVER, Close.BY_SERVER, Close.BY_SERVER, Close.BY_SERVER)));
+        Await.until(
+                "all ended by the server",
+                () -> operations
+                        .closes()
+                        .equals(List.of(Close.BY_SERVER, Close.BY_SERVER, Close.BY_SERVER, Close.BY_SERVER)));
     }
 
     @Test

@@ -83,8 +83,9 @@ final class GrantTest {
         link.renew(renewal, 7, 100);
         link.answer(link.take("lock.cancel"), new JsonObject());
 
-        assertThat(acquiring.cause()).isInstanceOfSatisfying(LockException.class, failed -> assertThat(failed.code())
-                .isEqualTo("unavailable"));
+        assertThat(acquiring.cause())
+                .isInstanceOfSatisfying(
+                        LockException.class, failed -> assertThat(failed.code()).isEqualTo("unavailable"));
     }
 
     @Test

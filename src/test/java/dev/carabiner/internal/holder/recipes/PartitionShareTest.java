@@ -96,8 +96,9 @@ final class PartitionShareTest {
         List<Integer> free = IntStream.range(1, 100).boxed().toList();
         assertThat(share.choose(free, 1, true, 0)).isEmpty();
 
-        assertThat(IntStream.of(1, 2, 3, 5).map(running -> share.choose(free, running, true, 5 * SECOND)
-                        .size()))
+        assertThat(IntStream.of(1, 2, 3, 5)
+                        .map(running ->
+                                share.choose(free, running, true, 5 * SECOND).size()))
                 .containsExactly(1, 1, 2, 4);
     }
 }

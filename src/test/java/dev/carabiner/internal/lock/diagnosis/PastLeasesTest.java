@@ -60,8 +60,9 @@ final class PastLeasesTest {
                 .forEach(at -> past.add(QUIET, endedAt(at).with(note)));
 
         assertThat(past.bytes()).isLessThanOrEqualTo(50_000);
-        assertThat(past.newestFirst(QUIET)).hasSizeBetween(50, 60).allMatch(lease -> lease.note()
-                .equals(note));
+        assertThat(past.newestFirst(QUIET))
+                .hasSizeBetween(50, 60)
+                .allMatch(lease -> lease.note().equals(note));
     }
 
     @Test

@@ -62,9 +62,10 @@ final class WaitGraphTest {
             assertThat(graph.cycles().isEmpty()).as("seed %d", seed).isEqualTo(stuck.isEmpty());
 
             Set<GrantId> broken = new HashSet<>();
-            graph.cycles().forEach(cycle -> Deadlock.of(cycle, some -> new WaitGraph(nested, locks, some))
-                    .toBreak()
-                    .forEach(lease -> broken.add(lease.id())));
+            graph.cycles()
+                    .forEach(cycle -> Deadlock.of(cycle, some -> new WaitGraph(nested, locks, some))
+                            .toBreak()
+                            .forEach(lease -> broken.add(lease.id())));
             assertThat(neverGranted(broken))
                     .as("seed %d, after the breaks", seed)
                     .isEmpty();

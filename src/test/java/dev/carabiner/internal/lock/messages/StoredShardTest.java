@@ -97,10 +97,13 @@ final class StoredShardTest {
         return new BinaryWriter(256)
                 .item(next.commitId(), BinaryLocks::writeCommitId)
                 .number(next.lastToken().value())
-                .list(locks, (out, lock) -> out.text(lock.value())
-                        .list(next.leases().getOrDefault(lock, List.of()), (to, lease) -> to.item(
-                                        lease, BinaryLocks::writeLease)
-                                .list(lease.undoableBy(), BinaryLocks::writeInvocation)))
+                .list(
+                        locks,
+                        (out, lock) -> out.text(lock.value())
+                                .list(
+                                        next.leases().getOrDefault(lock, List.of()),
+                                        (to, lease) -> to.item(lease, BinaryLocks::writeLease)
+                                                .list(lease.undoableBy(), BinaryLocks::writeInvocation)))
                 .toBuffer();
     }
 

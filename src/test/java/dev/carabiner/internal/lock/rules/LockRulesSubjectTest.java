@@ -165,9 +165,11 @@ class LockRulesSubjectTest {
     void wait_reclaimedUnderAnothersId_isEndedAsForbidden() {
         bench.say(tryFor(of(ALICE, "a")));
         LockStep step = bench.step(Commands.reclaim("d2", Commands.waiting(of(BOB, "a"), 1, new Ticket(EPOCH, 7))));
-        assertThat(step.pushes()).singleElement().isInstanceOfSatisfying(Push.WaitEnded.class, ended -> assertThat(
-                        ended.reason())
-                .isEqualTo(Refusal.FORBIDDEN));
+        assertThat(step.pushes())
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        Push.WaitEnded.class,
+                        ended -> assertThat(ended.reason()).isEqualTo(Refusal.FORBIDDEN));
     }
 
     @Test

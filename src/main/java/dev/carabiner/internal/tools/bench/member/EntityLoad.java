@@ -29,27 +29,28 @@ record EntityLoad(Carabiner member, Context asking, Context serving) {
     Future<Void> host() {
         EntityOptions options =
                 EntityOptions.defaults().withMaxInstances(200_000).withIdleTime(Duration.ofHours(1));
-        return ClosedLoop.on(serving, () -> Future.all(
-                        member.keyed()
-                                .consumer(NAME, message -> message.reply(message.body()))
-                                .ready(),
-                        member.keyed()
-                                .entities(NAME, options, (key, lease) -> Future.succeededFuture(ECHO))
-                                .ready(),
-                        member.keyed()
-                                .entities(TYPED, options, context -> Future.succeededFuture(TYPED_ECHO))
-                                .ready())
-                .mapEmpty());
+        return ClosedLoop.on(
+                serving,
+                () -> Future.all(
+                                member.keyed()
+                                        .consumer(NAME, message -> message.reply(message.body()))
+                                        .ready(),
+                                member.keyed()
+                                        .entities(NAME, options, (key, lease) -> Future.succeededFuture(ECHO))
+                                        .ready(),
+                                member.keyed()
+                                        .entities(TYPED, options, context -> Future.succeededFuture(TYPED_ECHO))
+                                        .ready())
+                        .mapEmpty());
     }
 
     Future<JsonObject> echo(JsonObject order) {
         TypedEntities<Note, Note> typed = member.keyed().entities(TYPED);
-        BiFunction<String, String, Future<?>> request =
-                switch (EchoTarget.valueOf(order.getString("target"))) {
-                    case ENTITIES -> member.keyed().entities(NAME)::request;
-                    case TYPED -> (key, body) -> typed.request(key, new Note(body, key.length()));
-                    case KEYED -> (key, body) -> member.keyed().request(NAME, key, body);
-                };
+        BiFunction<String, String, Future<?>> request = switch (EchoTarget.valueOf(order.getString("target"))) {
+            case ENTITIES -> member.keyed().entities(NAME)::request;
+            case TYPED -> (key, body) -> typed.request(key, new Note(body, key.length()));
+            case KEYED -> (key, body) -> member.keyed().request(NAME, key, body);
+        };
         return KeyCallers.run(asking, order, request);
     }
 

@@ -29,9 +29,10 @@ record HttpLocks(HttpClient client, URI member) {
     }
 
     private Future<Buffer> send(HttpMethod method, String path, Buffer body) {
-        return client.request(method, member.getPort(), member.getHost(), path).compose(request -> request.send(body)
-                .compose(response -> response.statusCode() == 200
-                        ? response.body()
-                        : response.body().compose(error -> Future.failedFuture(error.toString()))));
+        return client.request(method, member.getPort(), member.getHost(), path)
+                .compose(request -> request.send(body)
+                        .compose(response -> response.statusCode() == 200
+                                ? response.body()
+                                : response.body().compose(error -> Future.failedFuture(error.toString()))));
     }
 }

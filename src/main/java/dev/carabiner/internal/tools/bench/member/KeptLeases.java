@@ -37,8 +37,9 @@ final class KeptLeases {
         LockOptions options = Lockers.WAITING.withTtl(interval.multipliedBy(RENEWALS_PER_TTL));
         String prefix = "bench-" + member.name() + "-";
         long begunNanos = System.nanoTime();
-        return InFlight.forEach(count, i -> at(begunNanos + interval.toNanos() * i / count)
-                .compose(due -> acquire(prefix + i, options)));
+        return InFlight.forEach(
+                count,
+                i -> at(begunNanos + interval.toNanos() * i / count).compose(due -> acquire(prefix + i, options)));
     }
 
     /** Fails if a lease was lost, because the load was then smaller than it should be. */

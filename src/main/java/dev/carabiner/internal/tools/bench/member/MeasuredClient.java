@@ -49,7 +49,8 @@ final class MeasuredClient implements Driver {
             return Future.succeededFuture(pools.computeIfAbsent(url, first -> Lockers.of(HttpLocks.at(vertx, url))));
         }
         return sockets.computeIfAbsent(
-                        order.getString("urls", url), urls -> CarabinerClient.connect(vertx, options(urls, order))
+                        order.getString("urls", url),
+                        urls -> CarabinerClient.connect(vertx, options(urls, order))
                                 .map(CarabinerClient::locks))
                 .map(locks -> order.containsKey("background")
                         ? Lockers.withLock(locks, order.getBoolean("background"))

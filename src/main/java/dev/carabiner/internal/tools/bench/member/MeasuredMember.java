@@ -74,9 +74,11 @@ final class MeasuredMember implements Driver {
             case KEEP_RENEWING -> done(() -> leases.keepRenewing(count, Duration.ofMillis(order.getLong("millis"))));
             case RELEASE -> done(leases::release);
             case USE_ONCE ->
-                done(() -> InFlight.forEach(count, i -> member.locks()
-                        .acquire("bench-once-" + i, Lockers.WAITING)
-                        .compose(Lease::release)));
+                done(() -> InFlight.forEach(
+                        count,
+                        i -> member.locks()
+                                .acquire("bench-once-" + i, Lockers.WAITING)
+                                .compose(Lease::release)));
             case QUEUE -> done(() -> queue.form(order.getString("name"), count));
             case GRANT_ALL ->
                 ClosedLoop.on(context, queue::grantAll).map(took -> JsonObject.of("nanos", took.toNanos()));

@@ -23,14 +23,16 @@ record MessageLoad(Carabiner member, Context asking, Context serving) {
     private static final int KEYS = 1_000;
 
     Future<Void> consume() {
-        return ClosedLoop.on(serving, () -> Future.all(
-                        bus().<JsonObject>consumer(
-                                        plainAddress(member.name()), message -> message.reply(message.body()))
-                                .completion(),
-                        member.keyed()
-                                .<JsonObject>consumer(ADDRESS, message -> message.reply(message.body()))
-                                .ready())
-                .mapEmpty());
+        return ClosedLoop.on(
+                serving,
+                () -> Future.all(
+                                bus().<JsonObject>consumer(
+                                                plainAddress(member.name()), message -> message.reply(message.body()))
+                                        .completion(),
+                                member.keyed()
+                                        .<JsonObject>consumer(ADDRESS, message -> message.reply(message.body()))
+                                        .ready())
+                        .mapEmpty());
     }
 
     Future<JsonObject> request(JsonObject order) {

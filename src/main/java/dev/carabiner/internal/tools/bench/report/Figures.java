@@ -132,8 +132,11 @@ public final class Figures {
         row(work, Figure.RATE.label(), sides, side -> side.values(Figure.RATE));
         if (sides.stream().anyMatch(side -> Set.copyOf(places(side)).size() > 1)) {
             for (Place place : Place.values()) {
-                row(work, "rate with callers at the " + place.label(), sides, side -> side.at(place)
-                        .values(Figure.RATE));
+                row(
+                        work,
+                        "rate with callers at the " + place.label(),
+                        sides,
+                        side -> side.at(place).values(Figure.RATE));
             }
         }
         ratios(work, "rate of the first side over this one", sides, Figure.RATE);

@@ -62,10 +62,11 @@ public record Values(List<Double> rounds, Optional<String> absence) {
     }
 
     JsonObject toJson() {
-        return absence.map(reason -> JsonObject.of("failure", reason)).orElseGet(() -> new JsonObject()
-                .put("median", median())
-                .put("lowest", Collections.min(rounds))
-                .put("highest", Collections.max(rounds))
-                .put("rounds", new JsonArray(rounds)));
+        return absence.map(reason -> JsonObject.of("failure", reason))
+                .orElseGet(() -> new JsonObject()
+                        .put("median", median())
+                        .put("lowest", Collections.min(rounds))
+                        .put("highest", Collections.max(rounds))
+                        .put("rounds", new JsonArray(rounds)));
     }
 }

@@ -36,8 +36,9 @@ final class CredentialRules {
                                 + " (expected: auth with another one before, over the same socket)"));
         List<Shown> shown = Stream.concat(
                         auths.stream().map(CredentialRules::inRequest),
-                        transcript.all(Opened.class).stream().flatMap(one -> one.credential().stream()
-                                .map(text -> new Shown(one.at(), one.socket(), text))))
+                        transcript.all(Opened.class).stream()
+                                .flatMap(one ->
+                                        one.credential().stream().map(text -> new Shown(one.at(), one.socket(), text))))
                 .sorted(Comparator.comparingLong(Shown::at))
                 .toList();
         for (Shown refusal : refusals(transcript, auths, shown)) {
