@@ -1,31 +1,30 @@
-// Runs the checks of `tsc --checkJs --strict` on the files given, whose paths are relative to the project.
-// The tsc command would also check every file that they import, exempt or not. Here, those only supply types.
-import { resolve } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import ts from 'typescript';
+// Runs `tsc --checkJs --strict` on the files given, whose paths are relative to the project.
+// tsc also checks every file that they import, exempt or not. Here, those only supply types.
+import { spawnSync } from 'node:child_process';
+import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
 
-/** @type {ts.CompilerOptions} */
-const COMMON = { checkJs: true, strict: true, noEmit: true, skipLibCheck: true, target: ts.ScriptTarget.ES2023 };
+const TSC = join(import.meta.dirname, 'node_modules/.bin/tsc');
+const COMMON = { checkJs: true, strict: true, noEmit: true, skipLibCheck: true, target: 'es2023' };
 
-/** @type {ts.CompilerOptions} */
 const BROWSER = {
   ...COMMON,
-  lib: ['lib.es2023.d.ts', 'lib.dom.d.ts', 'lib.dom.iterable.d.ts'],
+  lib: ['es2023', 'dom'],
   types: [],
-  module: ts.ModuleKind.ES2022,
-  moduleResolution: ts.ModuleResolutionKind.Bundler,
-  moduleDetection: ts.ModuleDetectionKind.Force,
+  module: 'es2022',
+  moduleResolution: 'bundler',
+  moduleDetection: 'force',
   // The build writes the joined client into the folder of the dashboard.
   rootDirs: [resolve('src/main/js'), resolve('src/main/resources/dev/carabiner/internal/gateway/http/dashboard')],
 };
 
-/** @type {ts.CompilerOptions} */
 const NODE = {
   ...COMMON,
-  lib: ['lib.es2023.d.ts'],
+  lib: ['esnext'],
   types: ['node'],
-  typeRoots: [fileURLToPath(new URL('node_modules/@types', import.meta.url))],
-  module: ts.ModuleKind.NodeNext,
+  typeRoots: [join(import.meta.dirname, 'node_modules/@types')],
+  module: 'nodenext',
 };
 
 /**
@@ -38,21 +37,28 @@ function runsInBrowser(file) {
 
 /**
  * @param {string[]} files
- * @param {ts.CompilerOptions} options
- * @returns {ts.Diagnostic[]} the errors in these files, and none in the files that they import
+ * @param {object} compilerOptions
+ * @returns {string[]} all errors but those in the JavaScript files that these import
  */
-function check(files, options) {
+function check(files, compilerOptions) {
   if (files.length === 0) {
     return [];
   }
-  const program = ts.createProgram(files, options);
-  return files.flatMap(file => ts.getPreEmitDiagnostics(program, program.getSourceFile(file)));
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'typecheck-'));
+  const config = join(folder.path, 'tsconfig.json');
+  writeFileSync(config, JSON.stringify({ compilerOptions, files: files.map(file => resolve(file)) }));
+  const { status, stdout, stderr, error } = spawnSync(TSC, ['--project', config, '--pretty', 'false'], { encoding: 'utf8' });
+  if (status !== 0 && !stdout) {
+    throw error ?? new Error(`tsc: ${stderr}`);
+  }
+  // An error goes on in indented lines.
+  return stdout.split(/^(?=\S)/m).filter(text => {
+    const file = /^(.+?\.[cm]?js)\(\d+,\d+\): /.exec(text)?.[1];
+    return file === undefined ? text !== '' : files.includes(file);
+  });
 }
 
 const files = process.argv.slice(2);
-const errors = ts.sortAndDeduplicateDiagnostics([
-  ...check(files.filter(runsInBrowser), BROWSER),
-  ...check(files.filter(file => !runsInBrowser(file)), NODE),
-]);
-process.stdout.write(ts.formatDiagnostics(errors, ts.createCompilerHost(COMMON)));
+const errors = [...check(files.filter(runsInBrowser), BROWSER), ...check(files.filter(file => !runsInBrowser(file)), NODE)];
+process.stdout.write(errors.join(''));
 process.exitCode = errors.length === 0 ? 0 : 1;

@@ -262,7 +262,7 @@ export class Client {
  */
 export function connect(urls = '.', options = {}) {
   if (!(options.WebSocket ?? globalThis.WebSocket)) {
-    throw new TypeError('WebSocket: this runtime has none (expected: the option WebSocket, or Node 22)');
+    throw new TypeError('WebSocket: this runtime has none (expected: the option WebSocket, or Node 26)');
   }
   warnOfIgnored('connect', options, ['credential', 'holder', 'onClose', 'discover', 'WebSocket']);
   return new Client(Array.isArray(urls) ? urls : [urls], options);

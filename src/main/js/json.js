@@ -1,4 +1,4 @@
-/** JSON that keeps large integers. Node 20 has neither `JSON.rawJSON` nor the source text in a reviver. */
+/** JSON that keeps large integers. Older browsers have neither `JSON.rawJSON` nor the source text in a reviver. */
 
 import { warnOnce } from './trouble.js';
 

@@ -1,7 +1,7 @@
 /**
  * Runs the tasks of the conformance kit with the JavaScript client.
  *
- *     node --experimental-websocket src/test/js/conform.mjs http://127.0.0.1:9090 [--fixed]
+ *     node src/test/js/conform.mjs http://127.0.0.1:9090 [--fixed]
  *
  * With --fixed, the client has only one credential.
  */

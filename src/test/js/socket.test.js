@@ -13,9 +13,7 @@ async function listening() {
   return server;
 }
 
-const skip = !globalThis.WebSocket && 'this Node needs --experimental-websocket';
-
-test('addresses that refuse connections are skipped without waiting for a timeout', { skip }, async context => {
+test('addresses that refuse connections are skipped without waiting for a timeout', async context => {
   const servers = await Promise.all([listening(), listening(), listening()]);
   const urls = servers.map(server => `http://127.0.0.1:${server.address().port}`);
   const last = servers.pop();

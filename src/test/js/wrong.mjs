@@ -1,7 +1,7 @@
 /**
  * Clients that each break one rule of the page "WebSocket", and keep the others.
  *
- *     node --experimental-websocket src/test/js/wrong.mjs RULE=http://127.0.0.1:9090 …
+ *     node src/test/js/wrong.mjs RULE=http://127.0.0.1:9090 …
  *
  * Runs all of them at once, each against a conformance kit of its own. Each is the right client with one lie between it
  * and the member, or between it and the kit.

@@ -1,4 +1,4 @@
-"""Long runs on a cluster from `init`. Name this file to pytest, with -s. Needs Node 22 on the PATH."""
+"""Long runs on a cluster from `init`. Name this file to pytest, with -s. Needs Node on the PATH."""
 
 import asyncio
 import signal

@@ -4,14 +4,14 @@
  */
 
 import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const root = fileURLToPath(new URL('../../../..', import.meta.url));
-const ts = createRequire(join(root, '.ci/package.json'))('typescript');
+const tsc = join(root, '.ci/node_modules/.bin/tsc');
 const project = mkdtempSync(join(tmpdir(), 'carabiner-types-'));
 
 /**
@@ -55,10 +55,9 @@ function samplesOf(page) {
  */
 function assertCompiles(files, more) {
   const settings = { strict: true, noEmit: true, module: 'nodenext', types: [], skipDefaultLibCheck: true, ...more };
-  const { options, errors } = ts.convertCompilerOptionsFromJson(settings, project);
-  const found = [...errors, ...ts.getPreEmitDiagnostics(ts.createProgram(files, options))];
-  const host = { getCanonicalFileName: basename, getCurrentDirectory: () => project, getNewLine: () => '\n' };
-  assert.equal(ts.formatDiagnostics(found, host), '');
+  const config = add('tsconfig.json', JSON.stringify({ compilerOptions: settings, files }));
+  const { status, stdout, stderr } = spawnSync(tsc, ['--project', config], { encoding: 'utf8' });
+  assert.equal(status, 0, stdout + stderr);
 }
 
 try {

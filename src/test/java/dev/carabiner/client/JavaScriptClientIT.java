@@ -7,7 +7,6 @@ import dev.carabiner.Platform;
 import dev.carabiner.ThreeMembers;
 import dev.carabiner.ThreeWithVictim;
 import dev.carabiner.build.Programs;
-import dev.carabiner.client.JavaScript.Node;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.internal.gateway.RawPeer;
 import io.vertx.core.json.JsonArray;
@@ -26,17 +25,15 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the JavaScript client. */
 final class JavaScriptClientIT {
     private static final int SECONDS = 60;
 
-    @ParameterizedTest
-    @EnumSource
-    void client_withMembersPlayedByTests_followsTheRules(Node node) throws Exception {
-        Process tests = JavaScript.start(node.program(), "--experimental-websocket", "--test", "--test-reporter=tap");
+    @Test
+    void client_withMembersPlayedByTests_followsTheRules() throws Exception {
+        Process tests = JavaScript.start("--test", "--test-reporter=tap");
         try (BufferedReader lines = tests.inputReader()) {
             List<String> output = lines.lines().toList();
 
@@ -105,11 +102,10 @@ final class JavaScriptClientIT {
 
     @Test
     void setsHoldsDowngradesWebLocksAndTheServedFile_withARealMember_work() throws Exception {
-        Path node = JavaScript.node();
         try (ThreeMembers cluster = ThreeMembers.start(1, 0, Map.of())) {
             String url = cluster.urls().get(0);
             for (String program : List.of("weblocks.js", "real.js", "served.js")) {
-                assertPasses(JavaScript.start(node, "--experimental-websocket", program, url));
+                assertPasses(JavaScript.start(program, url));
             }
         }
     }
@@ -119,7 +115,7 @@ final class JavaScriptClientIT {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         String jar = Path.of("target/carabiner.jar").toAbsolutePath().toString();
 
-        assertPasses(JavaScript.start("--experimental-websocket", "two-clusters.js", java, jar));
+        assertPasses(JavaScript.start("two-clusters.js", java, jar));
     }
 
     private static void assertPasses(Process program) throws Exception {
@@ -135,9 +131,8 @@ final class JavaScriptClientIT {
 
     @Test
     void clients_whoseMemberLeaves_goOnWithTheOthers() throws Exception {
-        Path node = JavaScript.node();
         try (ThreeMembers cluster = ThreeMembers.start()) {
-            JsonObject seen = contend(node, cluster.urls(), () -> cluster.stop(cluster.member(0)));
+            JsonObject seen = contend(cluster.urls(), () -> cluster.stop(cluster.member(0)));
 
             assertThat(seen.getJsonObject("states").getInteger("connecting"))
                     .as("a client has gone on over another member")
@@ -149,9 +144,8 @@ final class JavaScriptClientIT {
     @ParameterizedTest
     @ValueSource(strings = {"KILL", "CONT"})
     void clients_whoseMemberStandsStill_goOnWithTheOthers(String end, @TempDir Path folder) throws Exception {
-        Path node = end.equals("KILL") ? JavaScript.node() : Node.ON_PATH.program(); // One case for each Node.
         try (ThreeWithVictim cluster = ThreeWithVictim.start(folder, "")) {
-            JsonObject seen = contend(node, cluster.urls(), () -> {
+            JsonObject seen = contend(cluster.urls(), () -> {
                 cluster.victim().signal("STOP");
                 TimeUnit.SECONDS.sleep(6); // Longer than the clients bear with a silent member.
                 cluster.victim().signal(end);
@@ -179,10 +173,10 @@ final class JavaScriptClientIT {
     }
 
     /** Lets clients contend for a lock, and returns what they have seen. */
-    private static JsonObject contend(Path node, List<String> urls, Trouble trouble) throws Exception {
-        List<String> arguments = new ArrayList<>(List.of("--experimental-websocket", "contend.js"));
+    private static JsonObject contend(List<String> urls, Trouble trouble) throws Exception {
+        List<String> arguments = new ArrayList<>(List.of("contend.js"));
         arguments.addAll(urls);
-        Process clients = JavaScript.start(node, arguments.toArray(String[]::new));
+        Process clients = JavaScript.start(arguments.toArray(String[]::new));
         try (BufferedReader lines = clients.inputReader()) {
             String line = lines.readLine();
             while (line != null && !line.equals("contending")) {

@@ -76,8 +76,7 @@ final class ProxyOutageIT {
         try (ProxyProcess proxy =
                 ProxyProcess.start(program, directory, URI.create(member).getPort())) {
             String proxied = "http://127.0.0.1:" + proxy.port();
-            Process clients = JavaScript.start(
-                    "--experimental-websocket", "--no-warnings", "proxied.js", proxied, member, options);
+            Process clients = JavaScript.start("--no-warnings", "proxied.js", proxied, member, options);
             try (BufferedReader lines = clients.inputReader()) {
                 assertThat(lines.readLine()).as(proxy.log()).isEqualTo("holds");
                 trouble.happenTo(proxy);

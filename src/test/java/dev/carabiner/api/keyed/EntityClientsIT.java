@@ -24,7 +24,6 @@ import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
@@ -35,8 +34,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Calls entities from the Java and the JavaScript client. */
 @ExtendWith(VertxExtension.class)
@@ -57,7 +54,7 @@ final class EntityClientsIT {
             CarabinerClient client = await(CarabinerClient.connect(
                     vertx,
                     ClientOptions.of(cluster.urls().toArray(String[]::new)).withSilence(TestCluster.TIMEOUT)));
-            Process node = startNode(JavaScript.node(), "count", cluster);
+            Process node = startNode("count", cluster);
             try {
                 Future<?> callers = vertx.timer(1)
                         .compose(onOneContext -> Future.all(IntStream.range(0, 16)
@@ -113,11 +110,10 @@ final class EntityClientsIT {
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void values_ofEveryKind_returnFromJavaScriptUnchanged(JavaScript.Node version) throws Exception {
+    @Test
+    void values_ofEveryKind_returnFromJavaScriptUnchanged() throws Exception {
         try (ThreeMembers cluster = ThreeMembers.start(1, 0, Map.of())) {
-            Random random = new Random(version.name().hashCode());
+            Random random = new Random(1);
             AtomicReference<SampleMessage> last = new AtomicReference<>(new SampleMessage.Ping());
             TypedEntity<SampleMessage, SampleMessage> echo = message -> message.equals(last.get())
                     ? Future.succeededFuture(last.updateAndGet(old -> SampleMessage.any(random, 3)))
@@ -131,7 +127,7 @@ final class EntityClientsIT {
                             context -> Future.succeededFuture(echo))
                     .ready());
 
-            assertSucceeds(startNode(version.program(), "echo", cluster));
+            assertSucceeds(startNode("echo", cluster));
         }
     }
 
@@ -167,9 +163,8 @@ final class EntityClientsIT {
                 .onComplete(right -> repeat(numbers, key, next, done), done::fail);
     }
 
-    private static Process startNode(Path node, String task, ThreeMembers cluster) throws IOException {
-        return JavaScript.start(
-                node, "--experimental-websocket", "entity-caller.js", task, String.join(",", cluster.urls()));
+    private static Process startNode(String task, ThreeMembers cluster) throws IOException {
+        return JavaScript.start("entity-caller.js", task, String.join(",", cluster.urls()));
     }
 
     private static void assertSucceeds(Process node) throws Exception {

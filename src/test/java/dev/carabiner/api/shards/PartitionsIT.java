@@ -71,13 +71,7 @@ final class PartitionsIT {
         CarabinerClient client = await(CarabinerClient.connect(cluster.member(2).vertx(), url));
         try (BlockingClient blocking = BlockingClient.connect(url);
                 ChildProcess script = ChildProcess.start(
-                        folder,
-                        new ProcessBuilder(
-                                node.toString(),
-                                "--experimental-websocket",
-                                "src/test/js/participant.js",
-                                url,
-                                name))) {
+                        folder, new ProcessBuilder(node.toString(), "src/test/js/participant.js", url, name))) {
             List<Partitions> java = List.of(
                     member,
                     client.locks().partitions(name, 12, work),

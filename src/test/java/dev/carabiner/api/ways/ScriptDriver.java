@@ -31,7 +31,7 @@ final class ScriptDriver implements Driver {
 
     static Driver javaScript(Target target) throws IOException {
         String node = JavaScript.node().toString();
-        return new ScriptDriver(target, node, "--experimental-websocket", "--no-warnings", "src/test/js/way.js");
+        return new ScriptDriver(target, node, "--no-warnings", "src/test/js/way.js");
     }
 
     static Driver python(Target target) throws IOException {

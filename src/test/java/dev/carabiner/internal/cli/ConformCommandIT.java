@@ -32,8 +32,7 @@ class ConformCommandIT {
         String node = JavaScript.node().toString();
         try (ChildProcess kit = ChildProcess.start(directory, Map.of(), "conform", "--port", "0", "--json")) {
             kit.awaitStart("waiting for a client", TestJvm.TIMEOUT);
-            Process program = new ProcessBuilder(
-                            node, "--experimental-websocket", "src/test/js/conform.mjs", urlIn(kit))
+            Process program = new ProcessBuilder(node, "src/test/js/conform.mjs", urlIn(kit))
                     .inheritIO()
                     .start();
             try {
@@ -75,11 +74,9 @@ class ConformCommandIT {
 
     /** Gives one task to a client of {@code wrong.mjs}. Skips the test if the kit could not judge it. */
     private Outcome runWrongClient(String client, String task) throws Exception {
-        Path node = JavaScript.node();
         try (ChildProcess kit = ChildProcess.start(directory, Map.of(), "conform", "--port", "0", "--only", task)) {
             kit.awaitStart("waiting for a client", TestJvm.TIMEOUT);
-            Process program =
-                    JavaScript.start(node, "--experimental-websocket", "wrong.mjs", client + "=" + urlIn(kit));
+            Process program = JavaScript.start("wrong.mjs", client + "=" + urlIn(kit));
             try {
                 int status = kit.awaitExit(Duration.ofMinutes(1));
                 assumeTrue(kit.out().stream().noneMatch(line -> line.contains("too busy")), "the machine is too busy");

@@ -85,7 +85,7 @@ class WrongClientsIT {
     }
 
     private static List<Conformance.Result> resultsOfWrongClients(Vertx vertx, Set<String> scenarios) throws Exception {
-        List<String> command = new ArrayList<>(List.of("--experimental-websocket", "wrong.mjs"));
+        List<String> command = new ArrayList<>(List.of("wrong.mjs"));
         List<Future<Conformance.Result>> results = new ArrayList<>();
         for (String scenario : scenarios) {
             Conformance kit = TestCluster.await(Conformance.open(vertx, List.of(scenario), 0, progress -> {}));
@@ -129,7 +129,6 @@ class WrongClientsIT {
         Stream<String> wrong = kits.entrySet().stream()
                 .filter(kit -> which.test(kit.getKey()))
                 .map(kit -> kit.getKey() + "=http://127.0.0.1:" + kit.getValue().port());
-        return JavaScript.start(Stream.concat(Stream.of("--experimental-websocket", "wrong.mjs"), wrong)
-                .toArray(String[]::new));
+        return JavaScript.start(Stream.concat(Stream.of("wrong.mjs"), wrong).toArray(String[]::new));
     }
 }
