@@ -1,12 +1,12 @@
 # A member in a container. From the project root: docker build -f docker/Dockerfile -t carabiner .
-FROM maven:3.9.16-eclipse-temurin-17 AS build
+FROM maven:3.10.3-eclipse-temurin-25 AS build
 WORKDIR /build
 COPY pom.xml LICENSE ./
 COPY .mvn .mvn
 COPY src src
 RUN mvn -q -B -ntp -DskipTests package
 
-FROM eclipse-temurin:17.0.20_8-jre-noble
+FROM eclipse-temurin:25.0.3_9-jre-noble
 # PID 1 must reap orphaned processes, which a Java program cannot do. tini does that, and forwards signals.
 # The probe needs curl.
 RUN apt-get update && apt-get install -y --no-install-recommends tini curl && rm -rf /var/lib/apt/lists/*

@@ -23,13 +23,9 @@ jobs:
         with:
           persist-credentials: false
 
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 17
-          cache: maven
+      - uses: ./.github/actions/tools
 
-      # .ci/install fetches actionlint, Caddy and further versions of Java, Node and Python with it.
+      # .ci/install fetches actionlint, Caddy and versions of Python with it.
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
@@ -59,7 +55,7 @@ jobs:
             target/surefire-reports
             target/failsafe-reports
             target/quick/surefire-reports
-            target/newest-jdk/*/target/*-reports
+            target/unusual-folder/*/target/*-reports
             target/test-run
             target/live-it*
             target/it/consumers/build.log

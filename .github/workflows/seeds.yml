@@ -34,11 +34,7 @@ jobs:
         with:
           persist-credentials: false
 
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 17
-          cache: maven
+      - uses: ./.github/actions/tools
 
       # The seeds repeat after 200 runs. Odd runs take them from 1000000 on, where semaphores have mixed limits.
       # The tests that mutants name must keep theirs.

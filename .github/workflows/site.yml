@@ -19,11 +19,7 @@ jobs:
         with:
           persist-credentials: false
 
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 17
-          cache: maven
+      - uses: ./.github/actions/tools
 
       - uses: mamba-org/setup-micromamba@v3
         with:

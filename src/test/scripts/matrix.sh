@@ -4,8 +4,8 @@
 # of the build.
 set -uo pipefail
 cd "$(dirname "$0")/../../.."
-[ $# -gt 0 ] || set -- 5.1.6:5.1.10 5.2.3:5.2.3
-tests=VertxLockContractIT,VertxCounterContractIT,DropInIT,DropInLeaveIT,SingleMemberIT,DemoCommandIT,NewerJavaIT
+[ $# -gt 0 ] || set -- 5.1.6:5.1.10 5.2.3:5.2.5
+tests=VertxLockContractIT,VertxCounterContractIT,DropInIT,DropInLeaveIT,SingleMemberIT,DemoCommandIT
 logs=$(mktemp -d)
 for pair in "$@"; do
   vertx=${pair%:*}

@@ -32,7 +32,7 @@ public final class ChildProcess implements AutoCloseable {
                     + "|\\w+: registers: .* lacks processor time"
                     + "|.* startup is (not )?completed).*|\\S+ INFO  RestartingMember: still not ready after .*");
 
-    /** What Java 24 and later say of Hazelcast, which a jar cannot turn off. Another caller's name does not match. */
+    /** What Java says of Hazelcast, which a jar cannot turn off. Another caller's name does not match. */
     private static final Pattern OF_HAZELCASTS_UNSAFE =
             Pattern.compile("WARNING: (A terminally deprecated method in sun.misc.Unsafe has been called"
                     + "|.* (called by|maintainers of class) com.hazelcast.internal.memory.impl.UnsafeUtil.*"

@@ -43,7 +43,7 @@ public final class SharedMembers implements ParameterResolver {
 
     @Override
     public ThreeMembers resolveParameter(ParameterContext parameter, ExtensionContext test) {
-        return store(test).getOrComputeIfAbsent(ThreeMembers.class, key -> start(), ThreeMembers.class);
+        return store(test).computeIfAbsent(ThreeMembers.class, key -> start(), ThreeMembers.class);
     }
 
     private static ExtensionContext.Store store(ExtensionContext test) {

@@ -123,9 +123,9 @@ final class ConsumersIT {
     /** Also shows that members on both lines of Vert.x share a cluster. */
     @Test
     void applications_onVertx51WithEitherCore_lock() throws Exception {
-        assertThat(String.join(" ", ConsumerProcess.libraries("vertx-5-1"))).doesNotContain("5.2.3");
+        assertThat(String.join(" ", ConsumerProcess.libraries("vertx-5-1"))).doesNotContain("-5.2.");
         assertThat(String.join(" ", ConsumerProcess.libraries("vertx-5-1-core-5-2")))
-                .contains("vertx-hazelcast-5.1.6", "vertx-core-5.2.3");
+                .contains("vertx-hazelcast-5.1.6", "vertx-core-5.2.5");
 
         try (ConsumerProcess member =
                 ConsumerProcess.start(logs, List.of("vertx-5-1"), joining(firstPort), "app.Member")) {

@@ -121,7 +121,7 @@ final class QuarkusIT {
                 Path.of("target/it-repository"),
                 "-Dcarabiner.version=" + MavenRun.version(),
                 "-Dquarkus.analytics.disabled=true",
-                // In parallel, two threads may download one POM into the same file. Maven 3.8 does not lock it.
+                // In parallel, two threads may download one POM into the same file.
                 "-Dquarkus.bootstrap.blocking-task-runner=true",
                 "package");
         built = project.resolve("target/quarkus-app");

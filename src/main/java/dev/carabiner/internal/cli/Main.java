@@ -4,7 +4,6 @@ import dev.carabiner.internal.cli.log.ProcessLog;
 import dev.carabiner.internal.cli.terminal.ExitStatus;
 import dev.carabiner.internal.cli.terminal.StandardStreams;
 import dev.carabiner.internal.cli.terminal.Terminal;
-import java.nio.file.InvalidPathException;
 import java.util.Objects;
 
 /** The entry point of the command line. */
@@ -22,7 +21,7 @@ public final class Main {
             System.exit(run(args, notStarted));
         } catch (RuntimeException | Error failure) {
             // Not through the log, which may be what has failed.
-            System.err.println("carabiner: not started: " + reason(failure));
+            System.err.println("carabiner: not started: " + Objects.requireNonNullElse(failure.getCause(), failure));
             System.exit(notStarted);
         }
     }
@@ -37,19 +36,10 @@ public final class Main {
         return CommandTree.run(Terminal.ofProcess(), args);
     }
 
-    private static String reason(Throwable failure) {
-        Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
-        // Java 17 cannot create a logger in a working directory whose name the locale cannot express.
-        return cause instanceof InvalidPathException path
-                ? "folder: " + path.getInput()
-                        + " (expected: only characters that the locale supports; set LC_ALL=C.UTF-8)"
-                : cause.toString();
-    }
-
     /**
      * Gives the common pool at least four threads, unless the user has set its parallelism.
      * Hazelcast completes its calls on that pool. With a parallelism of 1, the default on two
-     * processors, the JDK bypasses the pool and starts a thread for each completion, which is
+     * processors, it bypasses the pool and starts a thread for each completion, which is
      * twenty times slower. Must run before anything uses the pool.
      */
     private static void widenCommonPool() {

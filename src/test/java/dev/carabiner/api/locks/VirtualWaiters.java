@@ -33,12 +33,10 @@ public final class VirtualWaiters {
     private static final Map<String, String> SETTINGS = Map.of("limits.rate", "1000");
 
     private final Carabiner member;
-    private final ExecutorService threads;
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
-    private VirtualWaiters(Carabiner member) throws ReflectiveOperationException {
+    private VirtualWaiters(Carabiner member) {
         this.member = member;
-        this.threads = (ExecutorService)
-                Executors.class.getMethod("newVirtualThreadPerTaskExecutor").invoke(null);
     }
 
     public static void main(String[] args) throws Exception {

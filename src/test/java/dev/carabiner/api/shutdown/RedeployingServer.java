@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 
 /**
  * Runs an application three times, each time in a new class loader, and prints how many of the
- * earlier loaders stay. The last one may stay, because JDK 17 caches the last record type that it linked.
+ * earlier loaders stay. The last one may stay, because the JDK may cache the last record type that it linked.
  */
 public final class RedeployingServer {
     private static final int COLLECTION_LIMIT = 60;

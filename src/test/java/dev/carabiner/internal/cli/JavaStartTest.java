@@ -114,7 +114,7 @@ final class JavaStartTest {
         program[CLASS_VERSION_OFFSET] = Byte.MAX_VALUE;
         writeJar(program);
 
-        assertNotStarted(run(LOCK), "UnsupportedClassVersionError", "(expected: Java 17 or later");
+        assertNotStarted(run(LOCK), "UnsupportedClassVersionError", "(expected: Java 25 or later");
     }
 
     @ParameterizedTest
@@ -146,17 +146,6 @@ final class JavaStartTest {
     @Test
     void lock_withAnErrorDuringItsOwnStart_isNotTakenForABusyLock() throws Exception {
         assertNotStarted(run(lockWithoutVertx()), "carabiner: not started: java.lang.NoClassDefFoundError");
-    }
-
-    @Test
-    void lock_fromAWorkingDirectoryThatTheLocaleCannotName_saysWhatToSet() throws Exception {
-        Platform.assumeLinux("file names in the encoding of the locale");
-        assumeTrue(Runtime.version().feature() == 17, "needs Java 17, which cannot log in such a directory");
-        String enter = """
-                name=$PWD/$(printf 'b\\303\\274ro'); mkdir "$name"; trap 'rmdir "$name"' EXIT; cd "$name"
-                """;
-
-        assertNotStarted(run(enter + "LC_ALL=C " + lockWithoutVertx()), "folder: " + root, "set LC_ALL=C.UTF-8");
     }
 
     @ParameterizedTest
@@ -198,7 +187,7 @@ final class JavaStartTest {
 
     /** Returns the image's call of Java, with the files of this test. */
     private String entryPoint() throws IOException {
-        // Only the image has its archive of classes, and Java 25 reports a missing one.
+        // Only the image has its archive of classes, and Java reports a missing one.
         String defaults = Files.readString(Path.of("docker/jvm.defaults")).replaceAll("SharedArchiveFile=.*", "");
         Files.writeString(root.resolve("app/jvm.defaults"), defaults);
         String words = Files.readString(Path.of("docker/Dockerfile")).replaceAll("(?s).*\nENTRYPOINT (.*?]).*", "$1");

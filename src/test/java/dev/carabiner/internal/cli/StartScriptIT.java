@@ -23,15 +23,15 @@ final class StartScriptIT {
                 sh -c "trap 'echo asked; exit 7' TERM; kill $$; while :; do sleep 0.05; done"
             """;
 
-    /** A newer Java must not warn of a flag, nor of the archive that the Java of the build wrote. */
     @Test
     void lock_throughALinkAsFromCron_passesSignalAndStatus(ThreeMembers members, @TempDir Path folder)
             throws Exception {
         Platform.assumeShell();
-        String newer = System.getenv().getOrDefault("JAVA_NEWER_HOME", "");
-        String home = newer.isBlank() ? System.getProperty("java.home") : newer;
-        Map<String, String> variables =
-                Map.of("JAVA_HOME", home, "URL", members.member(0).http());
+        Map<String, String> variables = Map.of(
+                "JAVA_HOME",
+                System.getProperty("java.home"),
+                "URL",
+                members.member(0).http());
 
         ProgramRun run = ProgramRun.of("", variables, "sh", "-ec", JOB, folder.toString());
 

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * Failures are those of Vert.x: {@link EncodeException} and {@link DecodeException}.
  */
 public final class OwnJson {
-    /** From Java 21 on, Vert.x also runs with Jackson 3 alone. Its codec is then the only one. */
+    /** Vert.x also runs with Jackson 3 alone. Its codec is then the only one. */
     private static final boolean HAS_JACKSON = hasJackson();
 
     private OwnJson() {}

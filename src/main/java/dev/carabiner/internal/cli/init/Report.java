@@ -162,7 +162,7 @@ record Report(
     private String install() {
         Path data = layout.dataDir("NAME");
         return step(
-                "Give each host Java 17 or later, " + (hasFirewall ? "nftables, " : "")
+                "Give each host Java 25 or later, " + (hasFirewall ? "nftables, " : "")
                         + "carabiner.jar in /opt/carabiner, and its folder NAME ("
                         + names(added).orElseThrow() + "). There, as root",
                 "useradd --system carabiner\n"

@@ -32,21 +32,9 @@ public record Terminal(ResultWriter out, PrintWriter err, Map<String, String> en
                 isWatched() && wantsColours(System.getenv()));
     }
 
-    // Up to JDK 21 there is a console only if standard input and output are both terminals. From
-    // JDK 22 on, the console itself tells whether it is a terminal.
-    @SuppressWarnings("SystemConsoleNull")
     private static boolean isWatched() {
         Console console = System.console();
-        if (console == null) {
-            return false;
-        }
-        try {
-            return (boolean) Console.class.getMethod("isTerminal").invoke(console);
-        } catch (NoSuchMethodException olderJdk) {
-            return true;
-        } catch (ReflectiveOperationException unknown) {
-            return false;
-        }
+        return console != null && console.isTerminal();
     }
 
     /**

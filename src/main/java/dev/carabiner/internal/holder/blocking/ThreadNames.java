@@ -9,7 +9,7 @@ final class ThreadNames {
 
     /** Returns {@code HOLDER [THREAD]}, in a form that no member refuses, whatever the thread's name. */
     static String after(String holder, Thread thread) {
-        String name = thread.getName().isEmpty() ? "#" + thread.getId() : thread.getName();
+        String name = thread.getName().isEmpty() ? "#" + thread.threadId() : thread.getName();
         int room = LENGTH_LIMIT - holder.length() - " []".length();
         if (room <= 0) {
             return holder;
