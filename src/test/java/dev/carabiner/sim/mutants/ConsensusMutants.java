@@ -61,16 +61,6 @@ final class ConsensusMutants {
                     failing("ReplicationTest#follower_thatFallsSilent_delaysOneCommitOnly"),
                     edit("Replication", "follower.held && !catchingUp", "false")),
             Mutant.of(
-                    "answers of earlier terms count",
-                    "An answer counts only in the term in which it was asked for.",
-                    failing("SeatTest#answer_ofAnEarlierTerm_countsForNoEntryThatHasReplacedIt"),
-                    edit(SEAT, "if (isResponse(message) && message.getTerm() < term) {", "if (false) {")),
-            Mutant.of(
-                    "a late append sets the commit index back",
-                    "What is committed stays committed.",
-                    failing("SeatTest#append_thatComesLate_doesNotSetTheCommitIndexBack"),
-                    edit(SEAT, "return 0; // commit", "return append.getCommitIndex();")),
-            Mutant.of(
                     "one of five commits what the leader and it have",
                     "An entry is committed when a majority has it.",
                     failing("SeatTest#follower_oneOfFive_waitsForTheCommitOfTheLeader"),

@@ -33,20 +33,17 @@ import java.util.stream.Stream;
  * The Raft node of this member in one generation: a wrapper around one MicroRaft node. Used on the
  * coordination context. The package documentation traces a commit and an election.
  *
- * <p>It works around four faults of MicroRaft 0.7. A comment with its bold name marks each
+ * <p>It works around two faults of MicroRaft 0.9. A comment with its bold name marks each
  * workaround:
  *
  * <ul>
- *   <li><b>term</b>: a leader counts responses from earlier terms, and could commit an entry that a
- *       follower has overwritten since. The seat drops such responses.
- *   <li><b>commit</b>: a late append can lower the commit index. The seat clears that field in it.
  *   <li><b>silence</b>: a follower that timed out once, and then received from its leader again,
  *       never starts another election.
  *   <li><b>term of a refusal</b>: a node ignores the higher term in a refused pre-vote, so two of
  *       three voters can wait for each other for ever.
  * </ul>
  *
- * <p>For the last two, the seat hands MicroRaft a vote request that no voter can grant. MicroRaft
+ * <p>For both, the seat hands MicroRaft a vote request that no voter can grant. MicroRaft
  * adopts its term, and drops its unfinished pre-vote. A higher term also deposes a working leader,
  * so the seat does this only if a majority of the voters reports no leader.
  *
@@ -243,10 +240,10 @@ public final class Seat {
         }
         int term = node.getTerm().getTerm();
         if (isResponse(message) && message.getTerm() < term) {
-            return; // term
+            return; // Replication must not count it either.
         }
         if (message instanceof PreVoteResponse late && late.isGranted() && late.getTerm() == term) {
-            return; // term: that pre-vote was for the election that has now begun.
+            return; // That pre-vote was for the election that has now begun.
         }
         if (message instanceof PreVoteResponse preVote && preVote.isGranted() && timing.trySitOut()) {
             return;
@@ -285,9 +282,6 @@ public final class Seat {
     private long commitIndexAfter(AppendEntriesRequest append) {
         List<LogEntry> entries = append.getLogEntries();
         long last = append.getPreviousLogIndex() + entries.size();
-        if (last < stateMachine.lastApplied()) {
-            return 0; // commit
-        }
         boolean isMajority = appliesEarly()
                 && last > Generation.OPENING_INDEX
                 && !entries.isEmpty()

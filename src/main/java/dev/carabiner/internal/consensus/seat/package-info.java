@@ -56,9 +56,10 @@
  * <p>In these points it differs:
  *
  * <ul>
- *   <li>A leader counts acknowledgements of earlier terms. A late append can lower the commit
- *       index. An unfinished pre-vote blocks later ones. A node ignores the term in a refused
- *       pre-vote. {@link Seat} works around these four faults.
+ *   <li>An unfinished pre-vote blocks later ones. A node ignores the term in a refused
+ *       pre-vote. {@link Seat} works around both faults.
+ *   <li>A follower ignores the entries of an append that begins below its commit index, and
+ *       acknowledges that index. The leader then sends the rest again.
  *   <li>It checks the sender of responses, but not of requests. {@link Seat} checks both.
  *   <li>An even group of four or more commits with half of its voters. A {@code Generation} is odd.
  *   <li>It may fail an entry with "not leader" when it truncates its log, although another node can
