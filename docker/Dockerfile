@@ -33,5 +33,6 @@ EXPOSE 8080
 HEALTHCHECK --interval=5s --timeout=3s --start-period=60s CMD ["carabiner-probe", "ready"]
 # A graceful shutdown takes at most 25 s after SIGTERM, so give the container 30 s to stop.
 # Java runs without the script, whose shell would drop variables with names such as a.b.
-ENTRYPOINT ["tini", "--", "java", "-XX:Flags=/opt/carabiner/jvm.defaults", "-jar", "/opt/carabiner/carabiner.jar"]
+ENTRYPOINT ["tini", "--", "java", "-XX:Flags=/opt/carabiner/jvm.defaults", "--sun-misc-unsafe-memory-access=allow", \
+    "-jar", "/opt/carabiner/carabiner.jar"]
 CMD ["node"]

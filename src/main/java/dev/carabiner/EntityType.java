@@ -45,7 +45,7 @@ public final class EntityType<M, R> {
      *     message names the component
      */
     public static <M, R> EntityType<M, R> of(String name, Class<M> messages, Class<R> replies) {
-        PartitionLocks unused = PartitionLocks.ofEntities(name, 1); // Checks the name.
+        var _ = PartitionLocks.ofEntities(name, 1); // Checks the name.
         Objects.requireNonNull(messages, "messages: null (expected: a class)");
         Objects.requireNonNull(replies, "replies: null (expected: a class)");
         LockOptions.require(!messages.equals(Void.class), "messages", messages, "a type that has values");

@@ -177,7 +177,7 @@ public final class Keyed {
 
     /** Sends to the entities of this name, and hosts none. */
     public Entities entities(String name) {
-        PartitionLocks unused = PartitionLocks.ofEntities(name, 1); // Checks the name.
+        var _ = PartitionLocks.ofEntities(name, 1); // Checks the name.
         return new EntityMessaging(messaging.get(), name, EntityOptions.defaults(), Keyed::toKeyedException);
     }
 
@@ -247,7 +247,7 @@ public final class Keyed {
         if (count < 1 || count > SHARD_LIMIT) {
             throw new IllegalArgumentException("count: " + count + " (expected: 1 to " + SHARD_LIMIT + ")");
         }
-        LockName unused = new LockName(lockOf(name, count - 1)); // Throws here, not later in each shard.
+        var _ = new LockName(lockOf(name, count - 1)); // Throws here, not later in each shard.
         KeyedMessaging joined = messaging.get();
         // Short waits: a member that no longer owns a shard soon stops waiting for its lease.
         LockOptions options = LockOptions.defaults().withTtl(ttl).waitingFor(HANDOVER_WAIT_LIMIT);

@@ -77,7 +77,7 @@ public final class GuardedMember implements AutoCloseable {
 
     /** Rewrites the member's token file. The member takes it over within 5 s. */
     public void accept(NewToken... tokens) throws IOException {
-        Path unused = list(folder, tokens);
+        var _ = list(folder, tokens);
     }
 
     public String url() {

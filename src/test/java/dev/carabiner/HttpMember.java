@@ -52,7 +52,7 @@ public record HttpMember(String url) {
 
     /** Adds one to a counter, once the member serves, and returns the new value. */
     public long count(String counter) {
-        JsonObject unused = settled(() -> send(request("/v1/counters/" + counter)));
+        JsonObject _ = settled(() -> send(request("/v1/counters/" + counter)));
         return send(request("/v1/counters/" + counter + "/add")
                         .POST(HttpRequest.BodyPublishers.ofString("{\"delta\": 1}")))
                 .getLong("value");

@@ -21,7 +21,7 @@ public record LockOperator(Carabiner member) {
     }
 
     public void breakLock(String lock) {
-        JsonObject unused = call("lock.break", JsonObject.of("lock", lock, "reason", "test"));
+        var _ = call("lock.break", JsonObject.of("lock", lock, "reason", "test"));
     }
 
     private JsonObject call(String op, JsonObject args) {

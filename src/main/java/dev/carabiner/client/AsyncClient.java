@@ -98,7 +98,7 @@ public final class AsyncClient {
                 .recover(failure -> Future.failedFuture(
                         failure instanceof OperationFailure ? ServiceErrors.forCaller(failure) : failure))
                 .map(client -> new AsyncClient(vertx, client, delivery))));
-        var unused = stage.whenComplete((taken, failure) -> {
+        var _ = stage.whenComplete((taken, failure) -> {
             if (taken == null || taken.vertx != vertx) {
                 vertx.beginToClose();
             }

@@ -127,6 +127,6 @@ final class Authentication {
 
     /** Records that a socket has ended for another reason than the credential. */
     void onOtherFailure(int round, long nowNanos) {
-        boolean unused = refusals.givesUpAfter(false, round, nowNanos); // Only a refusal ends the client.
+        var _ = refusals.givesUpAfter(false, round, nowNanos); // Only a refusal ends the client.
     }
 }

@@ -90,7 +90,7 @@ final class CallSender {
             sendBacklog();
         } else {
             // A call that can never be sent fails now, and not when there is a socket.
-            Optional<String> unused = messageOrRefuse(id, request, ticker.nanoTime());
+            var _ = messageOrRefuse(id, request, ticker.nanoTime());
             if (request.acquires() || request.renews() || request.isForCounter()) {
                 connection.reconnectSoon(ticker.nanoTime());
             }

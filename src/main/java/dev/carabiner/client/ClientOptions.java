@@ -73,7 +73,7 @@ public record ClientOptions(
         addresses = List.copyOf(addresses);
         require(!addresses.isEmpty(), "addresses", "none", "at least one");
         for (URI address : addresses) {
-            Address unused = Address.parse(address); // Throws if the address is unusable.
+            var _ = Address.parse(address); // Throws if the address is unusable.
         }
         // The message does not show the value: even an unusable credential is a secret.
         require(

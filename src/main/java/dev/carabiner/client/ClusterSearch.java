@@ -108,7 +108,7 @@ final class ClusterSearch implements MemberSocket.Listener {
 
     private void drop(MemberSocket spare) {
         spares.remove(spare);
-        Future<Void> unused = spare.close();
+        var _ = spare.close();
         endUnlessWaiting();
     }
 
@@ -133,7 +133,7 @@ final class ClusterSearch implements MemberSocket.Listener {
 
     private void closeSpares() {
         for (MemberSocket spare : spares) {
-            Future<Void> unused = spare.close();
+            var _ = spare.close();
         }
     }
 }

@@ -142,7 +142,7 @@ final class Dialer implements MemberSocket.Listener {
         rotation.overlapDelay()
                 .filter(delay -> isDialing(socket) && successor.allowsOverlap())
                 .ifPresent(delay -> slowDials.takeAfter(delay, socket, () -> {
-                    Duration unused = rotation.moveOn(false); // The delay was the pause.
+                    var _ = rotation.moveOn(false); // The delay was the pause.
                     connect();
                 }));
     }

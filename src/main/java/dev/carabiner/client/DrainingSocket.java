@@ -26,7 +26,7 @@ final class DrainingSocket implements MemberSocket.Listener {
 
     @Override
     public void onMessage(MemberSocket socket, String text) {
-        boolean unused = takes(ServerMessage.parse(text));
+        var _ = takes(ServerMessage.parse(text));
     }
 
     /** Passes a message on to its call, and returns whether it was one of the awaited responses. */

@@ -61,7 +61,7 @@ final class OwnVertx {
 
     void beginToClose() {
         if (closing.compareAndSet(false, true)) {
-            var unused = begun.handle((result, failure) -> vertx.join())
+            var _ = begun.handle((result, failure) -> vertx.join())
                     .thenComposeAsync(open -> open.close().toCompletionStage(), this::start)
                     .whenComplete((result, failure) -> closed.complete(null));
         }

@@ -45,7 +45,7 @@ final class SocketClients {
             ClientSSLOptions tls = new ClientSSLOptions().setHostnameVerificationAlgorithm("HTTPS");
             trust.map(ReloadingTlsOptions.Trust::uncached).ifPresent(tls::setTrustOptions);
             identity.map(ReloadingTlsOptions.Identity::uncached).ifPresent(tls::setKeyCertOptions);
-            var unused = client.updateSSLOptions(tls); // Only stores them, for the next handshake.
+            var _ = client.updateSSLOptions(tls); // Only stores them, for the next handshake.
         }
         return MemberSocket.begin(client, address, options, ticker, listener);
     }

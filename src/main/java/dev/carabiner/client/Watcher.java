@@ -195,7 +195,7 @@ final class Watcher {
     private void refused(List<String> part, OperationFailure failure) {
         if (RETRIED.contains(failure.code())) {
             long sentOver = socket;
-            long unused = vertx.setTimer(RETRY_DELAY_MILLIS, again -> {
+            long _ = vertx.setTimer(RETRY_DELAY_MILLIS, again -> {
                 if (sentOver == socket) {
                     // The others wait for the next read: a member holds back events while it reads.
                     startAgain(part.stream().filter(interrupted::contains).toList());

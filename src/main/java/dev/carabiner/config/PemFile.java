@@ -49,7 +49,7 @@ public record PemFile(String key, Path path) {
         try {
             for (PemBlock block : blocks) {
                 if (!block.isEncrypted()) {
-                    byte[] unused = block.bytes();
+                    var _ = block.bytes();
                 }
             }
         } catch (IllegalArgumentException garbled) {

@@ -103,7 +103,7 @@ public final class TlsIdentity {
             PKIXParameters parameters = new PKIXParameters(anchors);
             parameters.setRevocationEnabled(false);
             CertPath path = CertificateFactory.getInstance("X.509").generateCertPath(withoutAnchors());
-            var unused = CertPathValidator.getInstance("PKIX").validate(path, parameters);
+            var _ = CertPathValidator.getInstance("PKIX").validate(path, parameters);
             List<String> uses = chain.get(0).getExtendedKeyUsage();
             if (uses != null && !uses.contains(ANY_USE) && !uses.containsAll(BOTH_ENDS)) {
                 throw files.certificate()

@@ -62,6 +62,7 @@ public final class LockMetrics implements MeterBinder {
         locks.observe(new Bound(registry)::onAcquire);
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private AtomicInteger gauge(MeterRegistry registry, String name, String description) {
         AtomicInteger fresh = new AtomicInteger();
         AtomicInteger level = LEVELS.computeIfAbsent(registry, first -> new ConcurrentHashMap<>())

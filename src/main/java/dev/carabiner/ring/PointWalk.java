@@ -44,6 +44,7 @@ final class PointWalk {
      * Whether both walks are at the first point of the same segment object, so that they have the
      * whole segment in common.
      */
+    @SuppressWarnings("ReferenceEquality")
     boolean startsSameSegmentAs(PointWalk other) {
         return index == 0 && other.index == 0 && segment == other.segment;
     }

@@ -82,6 +82,7 @@ final class RangeDiff<T> {
         return new Side<>(ring, List.of(), walk -> replicas.from(walk.copy(), count, names));
     }
 
+    @SuppressWarnings("MixedMutabilityReturnType")
     private List<Arc<T>> arcs() {
         if (before.size == 0 && after.size == 0) {
             return List.of();

@@ -12,6 +12,7 @@ import org.springframework.util.ReflectionUtils;
 final class ClientLocks {
     private ClientLocks() {}
 
+    @SuppressWarnings("ReferenceEquality")
     static BlockingLocks of(BlockingClient client) {
         BlockingLocks locks = client.locks();
         if (locks instanceof HolderBlockingLocks) {

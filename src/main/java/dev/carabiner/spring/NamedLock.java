@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 record NamedLock(String name, LeasedLock lock, Duration waitFor) {
     boolean isHeldByThisThread() {
         try {
-            BlockingLease unused = lock.lease();
+            var _ = lock.lease();
             return true;
         } catch (IllegalMonitorStateException notHeld) {
             return false;

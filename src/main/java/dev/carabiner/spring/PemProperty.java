@@ -31,7 +31,7 @@ record PemProperty(String name, String value, ResourceLoader resources) {
     private Buffer read(String wanted, Function<PemContent, ?> parse) {
         try {
             String text = PemBlock.beginsIn(value) ? value : readFile();
-            Object unused = parse.apply(PemContent.of(text));
+            var _ = parse.apply(PemContent.of(text));
             return Buffer.buffer(text);
         } catch (IOException | IllegalStateException | IllegalArgumentException unusable) {
             // A key in another encoding would be taken for a path, so neither it nor the cause is shown.

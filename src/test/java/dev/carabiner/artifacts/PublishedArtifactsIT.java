@@ -25,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Installs a copy of this project, and then makes its release bundle, signed with a key of the test. */
 final class PublishedArtifactsIT {
-    private static final String CLIENT = "dev/carabiner/carabiner-client/%1$s/carabiner-client-%1$s";
 
     @TempDir
     private static Path folder;
@@ -38,7 +37,7 @@ final class PublishedArtifactsIT {
     static void build() throws Exception {
         Platform.assumeShell();
         Programs.require("gpg");
-        client = CLIENT.formatted(MavenRun.version());
+        client = "dev/carabiner/carabiner-client/%1$s/carabiner-client-%1$s".formatted(MavenRun.version());
         Path project = folder.resolve("project");
         for (String part : List.of("pom.xml", ".mvn", "LICENSE", "conf", "docker", "src/main", "src/assembly")) {
             MavenRun.copy(Path.of(part), project.resolve(part));

@@ -116,7 +116,7 @@ final class QuarkusIT {
     static void build(@TempDir Path outside) throws Exception {
         Path project = outside.resolve("application");
         MavenRun.copy(Path.of("src/it/quarkus"), project);
-        var unused = MavenRun.apart(
+        var _ = MavenRun.apart(
                 project,
                 Path.of("target/it-repository"),
                 "-Dcarabiner.version=" + MavenRun.version(),

@@ -63,7 +63,7 @@ final class WithLockIT {
         member = members.urls().get(0);
         postgres = new Postgres(data);
         database = Postgres.connect(vertx, postgres.port);
-        var unused = rows("""
+        var _ = rows("""
                 CREATE TABLE ledger (id text);
                 CREATE TABLE cached (id text PRIMARY KEY, total bigint);
                 CREATE TABLE orders (id text PRIMARY KEY, total bigint DEFAULT 0, token bigint DEFAULT 0);

@@ -44,7 +44,7 @@ public final class Watchdog implements TestExecutionListener {
         progress.complete(true);
         timeoutSeconds.ifPresent(seconds -> {
             progress = new CompletableFuture<Boolean>().completeOnTimeout(false, 2 * seconds, TimeUnit.SECONDS);
-            CompletableFuture<Void> unused = progress.thenAccept(made -> {
+            CompletableFuture<Void> _ = progress.thenAccept(made -> {
                 if (!made) {
                     halt("stuck for " + 2 * seconds + " s " + place);
                 }

@@ -90,7 +90,7 @@ class BankClientsCampaign {
     }
 
     private void openEmptyPage(Vertx vertx, Browser browser) throws Exception {
-        var unused = await(vertx.createHttpServer()
+        var _ = await(vertx.createHttpServer()
                 .requestHandler(request -> request.response()
                         .putHeader("Content-Type", "text/html")
                         .end("<!doctype html>")

@@ -157,7 +157,7 @@ class PrometheusCampaign {
             for (int second = 0; second < 120 && !isAlert("VoterSlow firing warning n" + slow); second++) {
                 String lease = "lease-" + second;
                 assertThat(at(leader).acquire("busy", lease)).isPositive();
-                var unused = HttpMember.settled(() -> at(leader).post("busy", "release", lease));
+                var _ = HttpMember.settled(() -> at(leader).post("busy", "release", lease));
                 Thread.sleep(1_000); // The pace of the load.
             }
             assertThat(disk.delayedSyncs()).isPositive();

@@ -111,7 +111,7 @@ interface Teller {
             commands.forEach(command -> words.addAll(curlArguments(command, urls)));
             try (ChildProcess curl =
                     ChildProcess.start(folder, new ProcessBuilder(words.subList(0, words.size() - 1)))) {
-                int unused = curl.awaitExit(TestCluster.TIMEOUT.multipliedBy(3));
+                var _ = curl.awaitExit(TestCluster.TIMEOUT.multipliedBy(3));
                 List<String> lines = curl.out();
                 assertThat(lines).hasSameSizeAs(commands);
                 Map<UUID, Outcome> outcomes = new HashMap<>();

@@ -39,7 +39,7 @@ final class WorkingMember {
                         new VertxOptions(), CarabinerOptions.defaults().with(settings))
                 .await();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> member.close().await()));
-        var unused = member.deploySingleton(
+        var _ = member.deploySingleton(
                 "singleton",
                 SingletonOptions.defaults().within(TTL, TTL.dividedBy(3)),
                 term -> new Singleton(file, member.name(), term));

@@ -121,7 +121,7 @@ final class AddressRotationTest {
             if (i % 7 == 0) {
                 rotation.restartRounds();
             }
-            Duration unused = rotation.moveOn(false);
+            var _ = rotation.moveOn(false);
             String next = rotation.choose(IPS);
             assertThat(next).isNotEqualTo(last);
             last = next;
@@ -159,7 +159,7 @@ final class AddressRotationTest {
         for (int moves = 0; moves < 7; moves++) {
             assertThat(three.overlapDelay())
                     .isEqualTo(moves < 2 ? Optional.of(Duration.ofMillis(250)) : Optional.empty());
-            Duration unused = three.moveOn(false);
+            var _ = three.moveOn(false);
         }
     }
 }

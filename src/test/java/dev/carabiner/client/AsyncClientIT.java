@@ -74,7 +74,7 @@ final class AsyncClientIT {
         CompletableFuture<AsyncLease> second = client.acquire(name, WAITING).toCompletableFuture();
         operator.awaitWaiting(name, 1);
 
-        var unused = second.orTimeout(1, TimeUnit.MILLISECONDS);
+        var _ = second.orTimeout(1, TimeUnit.MILLISECONDS);
 
         operator.awaitWaiting(name, 0);
         await(first.release());

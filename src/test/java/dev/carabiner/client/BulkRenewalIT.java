@@ -44,7 +44,7 @@ final class BulkRenewalIT {
                             "event", "welcome", "data", JsonObject.of("features", JsonArray.of("lock.renewAll"))));
         });
         Locks locks = connect(member).locks();
-        var unused = await(Future.all(IntStream.range(0, 60)
+        var _ = await(Future.all(IntStream.range(0, 60)
                 .mapToObj(i -> locks.acquire("€".repeat(50) + i, LockOptions.defaults()))
                 .toList()));
 

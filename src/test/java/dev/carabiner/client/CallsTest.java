@@ -137,7 +137,7 @@ final class CallsTest {
         List<Request> requests =
                 List.of(request("lock.get", "b"), request("lock.get", "longer"), request("lock.get", "the longest"));
         for (Request request : requests) {
-            String unused = request.message(calls.add(request), 0, 0);
+            var _ = request.message(calls.add(request), 0, 0);
         }
         requests.get(0).sent(0);
         requests.get(1).sent(0);
@@ -184,7 +184,7 @@ final class CallsTest {
                 tried,
                 new Request("lock.acquire", JsonObject.of("wait", 5_000), 0, new IgnoredOutcome()),
                 new Request("lock.release", new JsonObject(), 0, new IgnoredOutcome()))) {
-            long unused = open.add(call);
+            var _ = open.add(call);
         }
         Outage outage = new Outage(1_000_000_000L, "");
 
@@ -207,7 +207,7 @@ final class CallsTest {
     void removeUnservedAt_takesOnlyDirectAcquires_countedFromTheWaitOrTheFirstConnection() {
         Request tried = addDirect("lock.acquire", 0);
         Request waiting = addDirect("lock.acquire", 3_000);
-        Request unused = addDirect("lock.release", 0);
+        var _ = addDirect("lock.release", 0);
         fill("lock.acquire", 1);
         assertThat(removeUnservedAt(5_000)).isEmpty();
 
@@ -232,7 +232,7 @@ final class CallsTest {
     void removeUnservedAt_sparesAnAcquire_whileOtherLockRequestsAreServed(
             String op, @Nullable ErrorCode error, boolean spared) {
         calls.onFirstConnection(0);
-        Request unused = addDirect("lock.acquire", 0);
+        var _ = addDirect("lock.acquire", 0);
         long other = calls.add(request(op));
         long nowNanos = TimeUnit.SECONDS.toNanos(1);
 

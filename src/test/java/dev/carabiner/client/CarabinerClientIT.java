@@ -129,7 +129,7 @@ final class CarabinerClientIT {
         HazelcastClusterManager manager = (HazelcastClusterManager) ((VertxInternal) member.vertx()).clusterManager();
         HazelcastInstance hazelcast = manager.getHazelcastInstance();
         hazelcast.getLifecycleService().terminate();
-        Future<Void> unused = member.vertx().close();
+        var _ = member.vertx().close();
         cluster.all().remove(member); // Nothing of it is left to be closed in order.
     }
 

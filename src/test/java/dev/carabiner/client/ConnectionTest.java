@@ -109,7 +109,7 @@ final class ConnectionTest {
             connection.leave("it is stuck");
             assertThat(time.pendingMillis()).hasSize(1);
 
-            var unused = connection.close();
+            var _ = connection.close();
             assertThat(time.pendingMillis()).isEmpty();
         });
     }

@@ -25,7 +25,7 @@ final class FailoverPolicyTest {
     void risksLease_atAPausedMember_onlyWithALateRenewalOutsideABurst(
             String op, int count, boolean pong, long millis, boolean expected) {
         for (int i = 0; i < count; i++) {
-            long unused = calls.add(new Request(op, JsonObject.of("lock", "l" + i), 0, new IgnoredOutcome()));
+            var _ = calls.add(new Request(op, JsonObject.of("lock", "l" + i), 0, new IgnoredOutcome()));
             calls.takeNext().orElseThrow().getValue().sent(0);
         }
         assertThat(silence.takePing(nanos(1_300))).isTrue();
@@ -43,7 +43,7 @@ final class FailoverPolicyTest {
     @CsvSource({"200, true", "201, false"})
     void risksLease_withALateBulkRenewal_onlyForFewLeases(int count, boolean expected) {
         JsonArray leases = new JsonArray(Collections.nCopies(count, JsonObject.of("lock", "a", "leaseId", "b")));
-        long unused = calls.add(new Request(
+        var _ = calls.add(new Request(
                 "lock.renewAll", JsonObject.of("leases", leases, "timeout", 8_000), 0, new IgnoredOutcome()));
         calls.takeNext().orElseThrow().getValue().sent(0);
 
@@ -54,10 +54,10 @@ final class FailoverPolicyTest {
     @ParameterizedTest
     @CsvSource({"counter.add, 8900, false", "counter.add, 9100, true", "members.drain, 9100, false"})
     void isOverdue_atAStuckMember_countsAChangeOnlyShortlyBeforeItIsGivenUp(String op, long millis, boolean expected) {
-        long unused = calls.add(new Request(op, JsonObject.of("counter", "c"), 0, new IgnoredOutcome()));
+        var _ = calls.add(new Request(op, JsonObject.of("counter", "c"), 0, new IgnoredOutcome()));
         calls.takeNext().orElseThrow().getValue().sent(0);
         FailoverPolicy policy = new FailoverPolicy(() -> true);
-        boolean unusedProbe = policy.takeProbe(calls, nanos(6_050));
+        var _ = policy.takeProbe(calls, nanos(6_050));
 
         assertThat(policy.isOverdue(calls, nanos(millis))).isEqualTo(expected);
     }

@@ -42,7 +42,7 @@ final class FakeMember {
         server = vertx.createHttpServer(options.addWebSocketSubProtocol(Discovery.SUBPROTOCOL));
         server.webSocketHandshakeHandler(this::shakeHands);
         server.webSocketHandler(this::accept);
-        HttpServer unused = TestCluster.await(server.listen());
+        var _ = TestCluster.await(server.listen());
     }
 
     private void shakeHands(ServerWebSocketHandshake handshake) {

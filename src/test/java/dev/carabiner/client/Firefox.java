@@ -87,6 +87,6 @@ final class Firefox implements AutoCloseable {
     public void close() {
         process.process().descendants().forEach(ProcessHandle::destroyForcibly);
         process.close();
-        Process unused = process.process().onExit().join();
+        var _ = process.process().onExit().join();
     }
 }

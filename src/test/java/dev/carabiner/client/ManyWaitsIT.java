@@ -105,14 +105,14 @@ final class ManyWaitsIT {
         answerPings(first);
         ReconnectingSocket link = opened(vertx, first, second);
         for (int i = 0; i < WAITS; i++) {
-            Future<JsonObject> unused = link.call("lock.acquire", WAIT);
+            var _ = link.call("lock.acquire", WAIT);
         }
         TestCluster.awaitUntil("all waits", () -> first.asked("lock.acquire").size() == WAITS);
 
         // The next member is slow to read: it does not get to the ping yet.
         first.close(1001);
         TestCluster.awaitUntil("a ping", () -> !second.asked("ping").isEmpty());
-        Future<JsonObject> unused = link.call("lock.renew", JsonObject.of("lock", "b", "leaseId", "mine"));
+        var _ = link.call("lock.renew", JsonObject.of("lock", "b", "leaseId", "mine"));
         link.context().runOnContext(afterTheRenewal -> {
             answerPings(second);
             FakeMember.succeed(second.sockets().get(0), second.asked().get(SendWindow.SIZE), new JsonObject());

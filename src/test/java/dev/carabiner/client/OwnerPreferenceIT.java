@@ -63,7 +63,7 @@ final class OwnerPreferenceIT {
     }
 
     private void burst() {
-        var unused = TestCluster.await(Future.all(IntStream.range(0, 150)
+        var _ = TestCluster.await(Future.all(IntStream.range(0, 150)
                 .mapToObj(i -> link.call("lock.release", LOCK))
                 .toList()));
     }

@@ -102,7 +102,7 @@ final class PageEndIT {
 
     private static String serveEmptyPages(Vertx vertx) throws Exception {
         int port = TestCluster.freePorts(1).element();
-        var unused = Await.result(vertx.createHttpServer()
+        var _ = Await.result(vertx.createHttpServer()
                 .requestHandler(request -> request.response()
                         .putHeader("Content-Type", "text/html")
                         .end("<!doctype html>")

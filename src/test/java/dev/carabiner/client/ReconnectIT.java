@@ -28,7 +28,7 @@ final class ReconnectIT {
         ReconnectingSocket link = new ReconnectingSocket(
                 vertx, ClientOptions.of(member.url()).withSilence(Duration.ofSeconds(30)), (RandomGenerator) () -> 0L);
         TestCluster.await(link.open());
-        var unused = TestCluster.await(link.call("lock.get", JsonObject.of()));
+        var _ = TestCluster.await(link.call("lock.get", JsonObject.of()));
         Promise<Boolean> offersBulk = Promise.promise();
         link.listeners()
                 .onReconnect(() -> offersBulk.tryComplete(WelcomeDocument.offers(link.welcome(), "lock.renewAll")));

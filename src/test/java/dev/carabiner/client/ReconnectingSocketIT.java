@@ -284,7 +284,7 @@ final class ReconnectingSocketIT {
         // Take the time before the first try; once some tries have been seen, there may
         // already be more.
         long begun = System.nanoTime();
-        Future<Void> unused = link.open();
+        var _ = link.open();
         TestCluster.awaitUntil("some tries", () -> first.handshakes() + second.handshakes() >= 8);
 
         // Tries come in rounds of two: no pause after those of the first round, at least 100 ms
@@ -474,12 +474,12 @@ final class ReconnectingSocketIT {
     void call_beyondTheBound_isTooManyButRenewalsFindRoom() {
         ReconnectingSocket link = opened(options(first.url()).withInFlight(10));
         for (int i = 0; i < 9; i++) {
-            Future<JsonObject> unused = link.call("lock.acquire", lock().put("wait", 60_000));
+            var _ = link.call("lock.acquire", lock().put("wait", 60_000));
         }
 
         assertThat(failure(link.call("lock.acquire", lock())).code()).isEqualTo(ErrorCode.TOO_MANY);
         for (int i = 0; i < 10; i++) {
-            Future<JsonObject> unused = link.call("lock.renew", lease());
+            var _ = link.call("lock.renew", lease());
         }
         awaitAsked(first, 19);
         assertThat(failure(link.call("lock.renew", lease())).code()).isEqualTo(ErrorCode.TOO_MANY);
@@ -564,7 +564,7 @@ final class ReconnectingSocketIT {
                 .onEvent((event, data) ->
                         events.add(event + data.getJsonArray("topics").encode()));
         JsonObject topics = new JsonObject().put("topics", new JsonArray().add("ring"));
-        JsonObject unused = TestCluster.await(link.call("watch.start", topics));
+        var _ = TestCluster.await(link.call("watch.start", topics));
         first.close(1001);
 
         TestCluster.awaitUntil("a notice", () -> !events.isEmpty());
@@ -650,7 +650,7 @@ final class ReconnectingSocketIT {
         VerticleBase calling = new VerticleBase() {
             @Override
             public Future<?> start() {
-                var unused = link.listeners().listen((event, data) -> {});
+                var _ = link.listeners().listen((event, data) -> {});
                 link.call("lock.get", lock()).onComplete(unheard -> {});
                 return Future.succeededFuture();
             }

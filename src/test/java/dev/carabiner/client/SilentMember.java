@@ -30,7 +30,7 @@ final class SilentMember {
     SilentMember(Vertx vertx, boolean shakingHands) {
         this.shakingHands = shakingHands;
         this.server = vertx.createNetServer().connectHandler(this::accept);
-        NetServer unused = TestCluster.await(server.listen(0, "127.0.0.1"));
+        var _ = TestCluster.await(server.listen(0, "127.0.0.1"));
     }
 
     private void accept(NetSocket socket) {

@@ -37,7 +37,7 @@ public final class SimClient {
         socket.listeners().onEvent(link::onEvent);
         socket.listeners().onReconnect(link::reconnected);
         socket.listeners().onClusterChange(link::allLost);
-        var unused = socket.open();
+        var _ = socket.open();
     }
 
     public LockLink link() {

@@ -65,7 +65,7 @@ final class SlowMemberIT {
         passOnlyHealthChecks();
         long beganNanos = System.nanoTime();
 
-        Future<JsonObject> unused = link.call("lock.get", JsonObject.of("lock", "a"));
+        var _ = link.call("lock.get", JsonObject.of("lock", "a"));
         TestCluster.awaitUntil("a failover", () -> second.handshakes() > 0);
 
         assertThat(Duration.ofNanos(System.nanoTime() - beganNanos)).isGreaterThan(Request.SLOW_MEMBER_TIMEOUT);

@@ -183,7 +183,7 @@ final class DefaultsIT {
         builder.environment().put("CARABINER_CLUSTER_NAME", cluster);
         builder.environment().putAll(variables);
         ChildProcess application = kept(ChildProcess.start(folder, builder));
-        var unused = application.awaitExit(TestJvm.TIMEOUT);
+        var _ = application.awaitExit(TestJvm.TIMEOUT);
         return application.out().get(application.out().size() - 1);
     }
 

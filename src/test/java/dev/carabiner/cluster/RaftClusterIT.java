@@ -240,7 +240,7 @@ class RaftClusterIT {
 
     private static void kill_ofOneMember_leavesTheOthersAbleToWrite() {
         AtomicInteger hints = new AtomicInteger();
-        Runnable unused = cluster.node(0).member().registers().onChange(hints::incrementAndGet);
+        Runnable _ = cluster.node(0).member().registers().onChange(hints::incrementAndGet);
         Node killed = cluster.node(2);
 
         cluster.kill(killed);

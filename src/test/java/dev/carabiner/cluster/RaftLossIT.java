@@ -82,7 +82,7 @@ class RaftLossIT {
 
         List<Future<Void>> leaving =
                 leavers.stream().map(node -> node.vertx().close()).toList();
-        Void unused = await(Future.all(leaving).mapEmpty());
+        var _ = await(Future.all(leaving).mapEmpty());
         leavers.forEach(cluster::forget);
 
         Node last = cluster.nodes().get(0);

@@ -115,6 +115,7 @@ class SingleMemberIT {
     }
 
     @Test
+    @SuppressWarnings("ReferenceEquality")
     void registers_calledOnAContext_answerOnIt() {
         Promise<Boolean> same = Promise.promise();
         Register register = register(8);
@@ -210,6 +211,7 @@ class SingleMemberIT {
     }
 
     @Test
+    @SuppressWarnings("ReferenceEquality")
     void timers_setAndCancelled_runInOrderOnTheContext() {
         Context context = vertx.getOrCreateContext();
         ContextTimers timers = new ContextTimers(context);
@@ -217,7 +219,7 @@ class SingleMemberIT {
         context.runOnContext(now -> {
             List<String> ran = new ArrayList<>();
             long start = System.nanoTime();
-            var unusedTimer = timers.after(Duration.ofMillis(30), () -> {
+            var _ = timers.after(Duration.ofMillis(30), () -> {
                 boolean early =
                         System.nanoTime() - start < Duration.ofMillis(30).toNanos();
                 ran.add("timer " + (Vertx.currentContext() == context) + (early ? " early" : ""));
@@ -225,7 +227,7 @@ class SingleMemberIT {
             });
             timers.after(Duration.ZERO, () -> ran.add("never")).cancel();
             timers.after(Duration.ofMillis(5), () -> ran.add("never")).cancel();
-            var unusedTurn = timers.after(Duration.ZERO, () -> ran.add("turn"));
+            var _ = timers.after(Duration.ZERO, () -> ran.add("turn"));
             ran.add("now");
         });
 

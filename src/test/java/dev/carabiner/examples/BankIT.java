@@ -76,7 +76,7 @@ class BankIT {
             assertThat(deposit(10)).isEqualTo(20);
 
             // A successor has only loaded the account, and the present host knows nothing of it.
-            var unused = await(bank.load("alice", Long.MAX_VALUE));
+            var _ = await(bank.load("alice", Long.MAX_VALUE));
             assertThatThrownBy(() -> deposit(10)).hasStackTraceContaining("stale");
             await(second.close());
 
@@ -158,7 +158,7 @@ class BankIT {
                 woken.add(key);
                 return woken.size() == 1 ? Future.failedFuture("not now") : Future.succeededFuture();
             });
-            var unused = await(Future.all(reminders.remind("alice", 0), reminders.remind("bob", 3_600)));
+            var _ = await(Future.all(reminders.remind("alice", 0), reminders.remind("bob", 3_600)));
 
             for (int poll = 0; poll < 3; poll++) {
                 await(reminders.poll().<Void>mapEmpty().otherwiseEmpty());

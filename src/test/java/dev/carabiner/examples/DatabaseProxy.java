@@ -54,15 +54,15 @@ public final class DatabaseProxy {
         application.handler(request -> {
             Delay delay = nextDelay.getAndSet(null);
             if (delay == null) {
-                Future<Void> unused = database.write(request);
+                var _ = database.write(request);
                 return;
             }
             database.handler(answer -> delay.answered().tryComplete());
-            Future<Void> unused = application.closeHandler(null).close();
+            var _ = application.closeHandler(null).close();
             delay.until().onComplete(now -> database.write(request).onFailure(delay.answered()::tryFail));
         });
         database.handler(answer -> {
-            Future<Void> unused = losesNextAnswer.getAndSet(false) ? application.close() : application.write(answer);
+            var _ = losesNextAnswer.getAndSet(false) ? application.close() : application.write(answer);
         });
         application.closeHandler(closed -> database.close().onFailure(gone -> {}));
         application.resume();

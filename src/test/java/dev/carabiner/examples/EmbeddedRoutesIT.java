@@ -38,7 +38,7 @@ class EmbeddedRoutesIT {
         try (ThreeMembers cluster = ThreeMembers.start(1, 0, settings)) {
             Carabiner member = cluster.member(0);
             int port = TestCluster.freePorts(1).iterator().next();
-            String unused = member.vertx()
+            var _ = member.vertx()
                     .deployVerticle(new EmbeddedRoutes(member, BasicAuthHandler.create(USERS), port))
                     .await(60, TimeUnit.SECONDS);
             int proxy = PrefixProxy.start(member.vertx(), "/tools", "198.51.100.7", port)

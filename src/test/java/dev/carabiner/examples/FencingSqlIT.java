@@ -27,10 +27,10 @@ final class FencingSqlIT {
 
         try (Postgres server = new Postgres(folder)) {
             Pool pool = Postgres.connect(vertx, server.port);
-            var unusedTable = await(pool.query("CREATE TABLE t (id int, text text, token bigint)")
+            var _ = await(pool.query("CREATE TABLE t (id int, text text, token bigint)")
                     .execute());
             for (String statement : statements) {
-                var unusedRow = await(pool.query("DELETE FROM t; INSERT INTO t (id) VALUES (1)")
+                var _ = await(pool.query("DELETE FROM t; INSERT INTO t (id) VALUES (1)")
                         .execute());
 
                 assertThat(List.of(7, 7, 6, 8))

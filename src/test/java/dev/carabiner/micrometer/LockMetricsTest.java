@@ -51,7 +51,7 @@ final class LockMetricsTest {
     void gauges_areTheSumOfTheLiveClients_ofOneRegistryAndTags() {
         Client first = client(registry, "a", "x", "y");
         ScriptedLink.Asked unanswered = first.link().take("lock.acquire");
-        var unused = first.locks().close();
+        var _ = first.locks().close();
         // A socket that closes fails the calls in flight.
         first.link().fail(first.link().take("lock.cancel"), ErrorCode.UNAVAILABLE);
         first.link().fail(unanswered, ErrorCode.UNAVAILABLE);

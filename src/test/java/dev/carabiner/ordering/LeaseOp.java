@@ -57,20 +57,20 @@ public record LeaseOp(String op, List<LeaseKey> leases, boolean hasToken) {
     }
 
     public static LeaseOp of(LockCommand command) {
-        if (command instanceof LockCommand.Acquire acquire) {
-            return new LeaseOp(ACQUIRE, acquire.request().key(), false);
-        } else if (command instanceof LockCommand.Renew renew) {
-            return new LeaseOp(RENEW, renew.key(), renew.token().isPresent());
-        } else if (command instanceof LockCommand.RenewAll all) {
-            return new LeaseOp(RENEW_ALL, all.leases(), true);
-        } else if (command instanceof LockCommand.Release release) {
-            return new LeaseOp(RELEASE, release.key(), release.token().isPresent());
-        } else if (command instanceof LockCommand.Cancel cancel) {
-            return new LeaseOp(CANCEL, cancel.key(), cancel.token().isPresent());
-        } else if (command instanceof LockCommand.Downgrade downgrade) {
-            return new LeaseOp(DOWNGRADE, downgrade.key(), downgrade.token().isPresent());
-        }
-        return new LeaseOp("other", List.of(), false);
+        return switch (command) {
+            case LockCommand.Acquire acquire ->
+                new LeaseOp(ACQUIRE, acquire.request().key(), false);
+            case LockCommand.Renew renew ->
+                new LeaseOp(RENEW, renew.key(), renew.token().isPresent());
+            case LockCommand.RenewAll all -> new LeaseOp(RENEW_ALL, all.leases(), true);
+            case LockCommand.Release release ->
+                new LeaseOp(RELEASE, release.key(), release.token().isPresent());
+            case LockCommand.Cancel cancel ->
+                new LeaseOp(CANCEL, cancel.key(), cancel.token().isPresent());
+            case LockCommand.Downgrade downgrade ->
+                new LeaseOp(DOWNGRADE, downgrade.key(), downgrade.token().isPresent());
+            default -> new LeaseOp("other", List.of(), false);
+        };
     }
 
     private static LeaseKey key(JsonObject args) {

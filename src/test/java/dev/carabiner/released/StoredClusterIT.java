@@ -59,7 +59,7 @@ final class StoredClusterIT {
 
     @AfterEach
     void stop() {
-        var unused = await(Future.join(members.stream().map(Carabiner::close).toList()));
+        var _ = await(Future.join(members.stream().map(Carabiner::close).toList()));
     }
 
     /** A member for which no directory was recorded starts with an empty one. */
@@ -79,7 +79,7 @@ final class StoredClusterIT {
     void cluster_asThreeVoters_hasItsLeasesAndCounters(String cluster) throws Exception {
         copy(cluster, NAMES);
 
-        var unused = await(openThree(STORED));
+        var _ = await(openThree(STORED));
 
         assertContents(cluster, members.get(0));
     }
@@ -98,7 +98,7 @@ final class StoredClusterIT {
                 .build();
         HttpResponse<String> answer = HttpClient.newHttpClient().send(beginAnew, HttpResponse.BodyHandlers.ofString());
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-        var unused = await(joined);
+        var _ = await(joined);
 
         assertContents("three-stopped", members.get(0));
     }

@@ -96,7 +96,7 @@ class SeedRingTest {
 
     private record SeedKey(String key, String hash, String owner, List<String> replicas) {}
 
-    private record SeedCase(List<String> live, List<String> points, List<SeedKey> keys) {
+    record SeedCase(List<String> live, List<String> points, List<SeedKey> keys) {
         HashRing ring() {
             return HashRing.of(
                     RingHash.MD5, 3, live.stream().map(RingMember::of).toList());

@@ -29,7 +29,7 @@ class SimContextTest {
         SimScheduler scheduler = new SimScheduler(1);
         SimContext fast = new SimContext(scheduler, "fast", 0, 1.01);
         List<Long> shown = new ArrayList<>();
-        var unused = fast.after(Duration.ofNanos(1), () -> shown.add(fast.nanoTime()));
+        var _ = fast.after(Duration.ofNanos(1), () -> shown.add(fast.nanoTime()));
 
         scheduler.runFor(Duration.ofSeconds(1));
 

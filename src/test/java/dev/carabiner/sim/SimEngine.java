@@ -113,7 +113,7 @@ public final class SimEngine {
     Set<String> withMistakes(String observer, Set<String> detected) {
         Set<String> ids = new HashSet<>(detected);
         observer(observer).misjudged.forEach((subject, alive) -> {
-            boolean unused = alive ? ids.add(subject) : ids.remove(subject);
+            var _ = alive ? ids.add(subject) : ids.remove(subject);
         });
         return ids;
     }

@@ -113,7 +113,7 @@ public final class SimGroup {
         /** The journal is open already, so the consensus runs when this returns. */
         void start() {
             Random random = new Random(scheduler.random().nextLong());
-            var unused = node.start(new ConsensusEnvironment(
+            var _ = node.start(new ConsensusEnvironment(
                     context, context, random, logLimits, new History(id, journal), values, node.mesh()::timeout));
         }
 
@@ -430,7 +430,7 @@ public final class SimGroup {
         if (movesTheLead && scheduler.random().nextInt(8) == 0) {
             String first = living.get(scheduler.random().nextInt(living.size()));
             leader.context.run(() -> {
-                var unused = leader.consensus().seal(voters, first);
+                var _ = leader.consensus().seal(voters, first);
             });
         }
     }

@@ -27,7 +27,7 @@ final class ContendPageIT {
         Browser.require();
         int port = TestCluster.freePorts(1).element();
         String origin = "http://127.0.0.1:" + port;
-        var unused = TestCluster.await(vertx.createHttpServer()
+        var _ = TestCluster.await(vertx.createHttpServer()
                 .requestHandler(request -> request.response()
                         .putHeader("Content-Type", "text/html; charset=utf-8")
                         .sendFile(PAGE.toAbsolutePath().toString())

@@ -55,11 +55,11 @@ final class FetchedKeys {
 
     private void repeat() {
         context.owner().setPeriodic(times.interval().toMillis(), tick -> {
-            Future<Void> unused = keys.refresh();
+            var _ = keys.refresh();
         });
         context.owner().setPeriodic(times.pause().toMillis(), tick -> {
             if (!keys.isUsable()) {
-                Future<Void> unused = keys.refresh();
+                var _ = keys.refresh();
             }
         });
     }

@@ -38,7 +38,7 @@ final class JwtClaims {
 
     private static Scopes configured(String subject, List<String> scopes) {
         try {
-            String unused = Subject.requireOutside(subject);
+            var _ = Subject.requireOutside(subject);
             return new Scopes(scopes.stream().map(Scope::parse).toList());
         } catch (IllegalArgumentException unfit) {
             throw new IllegalArgumentException(

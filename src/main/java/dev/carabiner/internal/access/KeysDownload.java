@@ -78,7 +78,7 @@ record KeysDownload(Vertx vertx, Jwt options, Duration timeout) {
                 .recover(this::explained)
                 .andThen(over -> {
                     // This also ends a request that is still in flight.
-                    Future<Void> unused = client.close();
+                    var _ = client.close();
                 });
     }
 

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
@@ -63,7 +62,7 @@ public final class NewToken {
                 FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             // The file lock makes concurrent token commands take turns. It covers a byte beyond the
             // content, because Windows would not let members read a locked range.
-            FileLock unused = channel.lock(Long.MAX_VALUE - 1, 1, false);
+            var _ = channel.lock(Long.MAX_VALUE - 1, 1, false);
             byte[] before = fitting(Channels.newInputStream(channel).readNBytes(TokenFile.MAX_BYTES + 1));
             byte[] after = fitting(TokenFileEdit.add(FileText.of(before), entry).bytes());
             // The file only grows, and in one write: members may read it at any moment.

@@ -60,7 +60,7 @@ final class WatchedFile<T> {
     static <T> Future<WatchedFile<T>> open(Vertx vertx, String key, Path path, Function<String, T> parser) {
         return open(vertx, new Source(key, path.toString(), () -> read(vertx, path)), parser)
                 .onSuccess(file -> vertx.setPeriodic(CHECK_INTERVAL_MILLIS, tick -> {
-                    Future<Void> unused = file.refresh();
+                    var _ = file.refresh();
                 }));
     }
 

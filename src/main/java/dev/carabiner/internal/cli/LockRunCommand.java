@@ -145,7 +145,7 @@ final class LockRunCommand implements Callable<Integer> {
         LockOptions options = options();
         Duration graceTime = DurationFlag.parse(spec, "--grace", grace);
         try {
-            List<String> unused = LockNames.inOrder(names());
+            var _ = LockNames.inOrder(names());
         } catch (OperationFailure mistake) {
             terminal.complain(mistake);
             return ExitStatus.USAGE;
@@ -218,7 +218,7 @@ final class LockRunCommand implements Callable<Integer> {
     }
 
     private void signalled(String signal) {
-        boolean unused = firstSignal.complete(signal);
+        var _ = firstSignal.complete(signal);
         running.ifPresent(command -> command.signal(signal));
     }
 

@@ -3,7 +3,6 @@ package dev.carabiner.internal.cli;
 import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.config.InvalidOptionException;
 import dev.carabiner.config.TlsFiles;
-import dev.carabiner.config.TlsIdentity;
 import dev.carabiner.internal.cli.log.ProcessLog;
 import dev.carabiner.internal.cli.terminal.ExitStatus;
 import dev.carabiner.internal.cli.terminal.Terminal;
@@ -200,7 +199,7 @@ final class NodeCommand implements Callable<Integer> {
     private static void awaitValidity(TlsFiles files) throws InterruptedException {
         for (int seconds = 0; ; seconds++) {
             try {
-                TlsIdentity unused = files.read();
+                var _ = files.read();
                 return;
             } catch (InvalidOptionException unusable) {
                 if (!(unusable.getCause() instanceof CertificateNotYetValidException)) {

@@ -44,7 +44,7 @@ final class OutputBoundRun implements IExecutionStrategy {
                 throw stopped;
             }
         }
-        boolean unused = Thread.interrupted(); // The interrupt has done its work.
+        var _ = Thread.interrupted(); // The interrupt has done its work.
         terminal.complain("standard output: " + out.failure().orElseThrow().getMessage());
         return ExitStatus.OUTPUT;
     }

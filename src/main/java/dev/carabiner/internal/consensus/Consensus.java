@@ -284,38 +284,35 @@ public final class Consensus {
 
     /** Dispatches the packets for state transfer, forming, restarts and quorum loss, and pings. */
     private void onControlPacket(String from, Packet packet) {
-        if (packet instanceof Packet.StateRequest request) {
-            transfer.onRequest(from, request);
-        } else if (packet instanceof Packet.PieceRequest request) {
-            transfer.onRequest(from, request);
-        } else if (packet instanceof Packet.Piece piece) {
-            transfer.onPiece(from, piece).ifPresent(whole -> onControlPacket(from, whole));
-        } else if (packet instanceof Packet.Start start) {
-            if (generation().isPresent()
-                    || joining.accepts(from, start.generation().group())) {
-                forks.onDownloaded(start, knownRegisters());
-                startGeneration(start);
+        switch (packet) {
+            case Packet.StateRequest request -> transfer.onRequest(from, request);
+            case Packet.PieceRequest request -> transfer.onRequest(from, request);
+            case Packet.Piece piece -> transfer.onPiece(from, piece).ifPresent(whole -> onControlPacket(from, whole));
+            case Packet.Start start -> {
+                if (generation().isPresent()
+                        || joining.accepts(from, start.generation().group())) {
+                    forks.onDownloaded(start, knownRegisters());
+                    startGeneration(start);
+                }
             }
-        } else if (packet instanceof Packet.BeginAnew anew) {
-            var unused = generation()
-                    .filter(present -> present.group().equals(anew.group()))
-                    .flatMap(present -> beginAnew(self));
-        } else if (packet instanceof Packet.Left left) {
-            others.onLeft(from, left);
-        } else if (packet instanceof Packet.QuorumLost lost) {
-            others.survivors().onQuorumLost(from, lost, now());
-        } else if (packet instanceof Packet.Restarted) {
-            restart.onRestarted(from, seat, generation());
-            recovery.onRestarted(from);
-        } else if (packet instanceof Packet.LogEnd end) {
-            restart.onLogEnd(from, end, now());
-        } else if (packet instanceof Packet.Ping ping) {
-            send(from, new Packet.Pong(ping.number()));
-        } else if (packet instanceof Packet.Pong pong) {
-            others.sameNames().onPong(from, pong.number());
-            duties.onPong(from, pong.number(), seat, now());
-        } else {
-            joining.receive(from, packet, generation());
+            case Packet.BeginAnew anew -> {
+                var _ = generation()
+                        .filter(present -> present.group().equals(anew.group()))
+                        .flatMap(present -> beginAnew(self));
+            }
+            case Packet.Left left -> others.onLeft(from, left);
+            case Packet.QuorumLost lost -> others.survivors().onQuorumLost(from, lost, now());
+            case Packet.Restarted _ -> {
+                restart.onRestarted(from, seat, generation());
+                recovery.onRestarted(from);
+            }
+            case Packet.LogEnd end -> restart.onLogEnd(from, end, now());
+            case Packet.Ping ping -> send(from, new Packet.Pong(ping.number()));
+            case Packet.Pong pong -> {
+                others.sameNames().onPong(from, pong.number());
+                duties.onPong(from, pong.number(), seat, now());
+            }
+            default -> joining.receive(from, packet, generation());
         }
     }
 
@@ -394,7 +391,7 @@ public final class Consensus {
             return;
         }
         recovery.onAnnouncement(from, announcement);
-        boolean unused = generations.onAnnounced(announced, announcement.committed());
+        var _ = generations.onAnnounced(announced, announcement.committed());
         boolean fromVoter = announced.voters().contains(from);
         if (announcement.leader().isEmpty()) {
             seat.ifPresent(ownSeat -> ownSeat.onLeaderGone(from));
@@ -542,7 +539,7 @@ public final class Consensus {
         closed = true;
         contenders.close();
         endSeat();
-        boolean unused = storage.save(generations);
+        var _ = storage.save(generations);
         operations.close();
     }
 
@@ -570,7 +567,7 @@ public final class Consensus {
         @Override
         public void follow(Packet.Announcement announcement) {
             enterGeneration(announcement.generation());
-            boolean unused = generations.onAnnounced(announcement.generation(), announcement.committed());
+            var _ = generations.onAnnounced(announcement.generation(), announcement.committed());
             announcedLeader = Optional.of(announcement.leader()).filter(id -> !id.isEmpty());
             announce();
             operations.retry();
@@ -604,7 +601,7 @@ public final class Consensus {
 
         @Override
         public void dissolveGroup() {
-            var unused = seal(List.of(), "");
+            var _ = seal(List.of(), "");
         }
 
         @Override
@@ -700,7 +697,7 @@ public final class Consensus {
 
         @Override
         public void onLogFull() {
-            var unused = seal(generation.voters(), self);
+            var _ = seal(generation.voters(), self);
         }
     }
 }

@@ -291,7 +291,7 @@ final class EntityInstance {
     private void endScope() {
         Objects.requireNonNull(scope).close();
         scope = null;
-        List<InstanceScope.Task> unused = takeOut(InstanceScope.Task.class, all -> true);
+        List<InstanceScope.Task> _ = takeOut(InstanceScope.Task.class, all -> true);
     }
 
     private void leaveRoom() {

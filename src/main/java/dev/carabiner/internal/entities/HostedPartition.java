@@ -137,7 +137,7 @@ final class HostedPartition {
         }
         if (lost) {
             // A late renewal may have revived the lease, which would keep other hosts out.
-            Future<Void> unused = lease.release();
+            var _ = lease.release();
         } else if (admission != null) {
             stopped.tryComplete();
         }

@@ -47,6 +47,7 @@ final class HttpOutput {
         pending.forEach(write -> write.done.onComplete(done -> unsent.written(write.size)));
     }
 
+    @SuppressWarnings("MixedMutabilityReturnType")
     private static List<Write> write(HttpServerRequest request, Buffer body) {
         HttpServerResponse response = request.response();
         int length = body.length();
@@ -77,6 +78,6 @@ final class HttpOutput {
                 Channels.cut(channel);
             }
         };
-        var unused = channel.eventLoop().schedule(cutIfStuck, RESET_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = channel.eventLoop().schedule(cutIfStuck, RESET_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
     }
 }

@@ -7,7 +7,6 @@ import io.vertx.core.json.JsonObject;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.CoderResult;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -65,8 +64,7 @@ public final class JsonText {
 
     private static OperationFailure notUtf8(byte[] bytes) {
         ByteBuffer unread = ByteBuffer.wrap(bytes);
-        CoderResult unused =
-                StandardCharsets.UTF_8.newDecoder().decode(unread, CharBuffer.allocate(bytes.length), true);
+        var _ = StandardCharsets.UTF_8.newDecoder().decode(unread, CharBuffer.allocate(bytes.length), true);
         return BadRequests.because("body", "not UTF-8 at byte " + (unread.position() + 1), "a JSON object in UTF-8");
     }
 

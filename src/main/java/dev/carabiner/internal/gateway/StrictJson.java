@@ -108,7 +108,7 @@ public final class StrictJson {
             if (object.containsKey(name)) {
                 throw new Malformed("has \"" + BadRequests.printable(name) + "\" twice", "each name once in an object");
             }
-            JsonToken unused = parser.nextToken();
+            var _ = parser.nextToken();
             object.put(name, value(parser));
         }
         return object;

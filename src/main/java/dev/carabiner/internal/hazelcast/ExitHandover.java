@@ -63,7 +63,7 @@ final class ExitHandover implements LifecycleListener {
         if (!newcomers.isEmpty()) {
             // Another thread, because a demotion can block for minutes. The JVM does not wait for it.
             new Thread(() -> handOver(newcomers), "carabiner-handover").start();
-            var unused = isOverWithin(HANDOVER_TIMEOUT.toMillis());
+            var _ = isOverWithin(HANDOVER_TIMEOUT.toMillis());
         }
     }
 

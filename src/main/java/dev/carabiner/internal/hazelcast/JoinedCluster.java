@@ -60,7 +60,7 @@ final class JoinedCluster implements AutoCloseable {
         } else if (HazelcastNode.hasEndedSilently(hazelcast)) {
             vertx.cancelTimer(timer);
             // Only then does Hazelcast notify its listeners, and release the instance.
-            var unused = vertx.executeBlocking(() -> {
+            var _ = vertx.executeBlocking(() -> {
                 hazelcast.getLifecycleService().terminate();
                 return "ended";
             });
@@ -89,7 +89,7 @@ final class JoinedCluster implements AutoCloseable {
             return;
         }
         // Use another thread, for the shutdown waits for this one.
-        var unused = vertx.executeBlocking(() -> {
+        var _ = vertx.executeBlocking(() -> {
             hazelcast.getLifecycleService().shutdown();
             return reason;
         });

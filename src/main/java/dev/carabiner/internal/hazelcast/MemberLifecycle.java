@@ -171,7 +171,7 @@ final class MemberLifecycle {
         // If Hazelcast ends by itself, this member serves no more, and the others should not
         // wait for it.
         JoinedCluster.Ending ending = new JoinedCluster.Ending(!manager.isBorrowed(), () -> {
-            var unused = closeMesh();
+            var _ = closeMesh();
         });
         joinedCluster = Optional.of(new JoinedCluster(hazelcast, vertx, admission, stopped, ending));
         registrationRepair = Optional.of(entries.keep(vertx, hazelcast, manager.getNodeId(), manager::getNodeInfo));

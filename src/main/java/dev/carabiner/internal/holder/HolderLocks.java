@@ -140,7 +140,7 @@ public final class HolderLocks implements Locks, ScopedLocks {
                     SetAcquisition acquisition = beginAll(names, options, Use.UNKNOWN, Optional.empty());
                     acquisition.outcome().map(LeaseSet.class::cast).onComplete(promise);
                     unwanted.onComplete(now -> context.run(() -> {
-                        Future<Void> unused = acquisition.cancel();
+                        var _ = acquisition.cancel();
                     }));
                 },
                 () -> promise.fail(ServiceErrors.closed()));
@@ -228,7 +228,7 @@ public final class HolderLocks implements Locks, ScopedLocks {
                         try {
                             promise.handle(outcome);
                         } catch (RejectedExecutionException callerEnded) {
-                            Future<Void> unused = acquisition.cancel();
+                            var _ = acquisition.cancel();
                         }
                     });
                 },
@@ -326,7 +326,7 @@ public final class HolderLocks implements Locks, ScopedLocks {
     public void onVertxClosing() {
         context.run(() -> {
             scopes.beginShutdown();
-            Future<Void> unused = groups.close(); // Vert.x now closes the clients and pools that partitions use.
+            var _ = groups.close(); // Vert.x now closes the clients and pools that partitions use.
         });
     }
 

@@ -199,12 +199,12 @@ final class MemberLink implements BulkBus.Receiver {
         private void send(Buffer message) {
             boolean taken = handOver(message.length(), () -> {
                 if (bus.send(to, message).isPresent()) {
-                    var unused = bus.send(to, lost());
+                    var _ = bus.send(to, lost());
                 }
             });
             if (!taken) {
-                boolean unused = handOver(0, () -> {
-                    var unusedToo = bus.send(to, lost());
+                boolean _ = handOver(0, () -> {
+                    var _ = bus.send(to, lost());
                 });
             }
         }

@@ -297,7 +297,7 @@ public final class MemberService {
                         .onSuccess(in -> begin(here, ring, messaging))
                         .onFailure(out -> {
                             forget.run();
-                            Future<Void> unused = drain.close();
+                            var _ = drain.close();
                         });
             });
         });

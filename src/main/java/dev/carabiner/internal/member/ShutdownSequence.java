@@ -93,7 +93,7 @@ final class ShutdownSequence {
             Deployed deployed = new Deployed(deferredStop, deployment);
             verticles.add(deployed);
             if (clearing) {
-                Future<Void> unused = clear(deployed); // It came after the others had been removed.
+                var _ = clear(deployed); // It came after the others had been removed.
             }
             return deferredStop;
         }));

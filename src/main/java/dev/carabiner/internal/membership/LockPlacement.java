@@ -53,7 +53,7 @@ final class LockPlacement {
 
     /** The members that have been able to vote for longest are likeliest to lead next. */
     private static final Comparator<Member> SUCCESSION =
-            Comparator.comparing((Member member) -> !member.votes()).thenComparing(Member::incarnation);
+            Comparator.comparing((Member member) -> !member.votes()).thenComparingLong(Member::incarnation);
 
     private final String selfId;
     private final boolean spread;
@@ -142,6 +142,7 @@ final class LockPlacement {
      * <p>That ends when a member leaves, as in a rolling restart. Its shards would otherwise overload
      * the settled members, and then move again.
      */
+    @SuppressWarnings("MixedMutabilityReturnType")
     Map<String, Integer> arriving(RingDescriptor found, List<Member> members) {
         if (members.stream().anyMatch(member -> member.state() == MemberState.LEAVING)) {
             return Map.of();

@@ -88,7 +88,7 @@ final class MembershipViews {
 
     /** Throws {@link RingDescriptorException} if the ring of a descriptor cannot be drawn. */
     void requireDrawable(RingDescriptor descriptor) {
-        var unused = viewOf(descriptor);
+        var _ = viewOf(descriptor);
     }
 
     /** The ring of this version or an earlier one; empty if it is forgotten. */

@@ -320,7 +320,7 @@ public final class Mesh implements MeshAccess {
             if (!closed) {
                 refusals.log("more than " + HANDSHAKE_LIMIT + " connections from unauthenticated peers");
             }
-            var unused = socket.close();
+            var _ = socket.close();
             return;
         }
         startHandshake(new MeshConnection(context, socket, false, new ConnectionCallbacks()));
@@ -512,7 +512,7 @@ public final class Mesh implements MeshAccess {
             if (!connection.isClosed()) {
                 LOG.log(Level.DEBUG, "connected to {0} at {1}", connection.name(), connection.remote());
                 pending.take(connection.incarnation()).forEach(waiting -> {
-                    boolean unused = connection.send(waiting.traffic(), waiting.message());
+                    var _ = connection.send(waiting.traffic(), waiting.message());
                 });
             }
         }

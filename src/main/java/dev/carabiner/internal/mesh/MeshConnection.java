@@ -282,7 +282,7 @@ final class MeshConnection implements Heartbeats.Monitored {
         if (refusal.isPresent()) {
             refused = true;
             // Close only once the text is written, or the peer would not learn the reason.
-            var unused = socket.write(response.appendBuffer(Frames.of(Frames.REFUSED, Buffer.buffer(refusal.get()))))
+            var _ = socket.write(response.appendBuffer(Frames.of(Frames.REFUSED, Buffer.buffer(refusal.get()))))
                     .eventually(socket::close);
             end("refused: " + refusal.get());
             return;
@@ -370,7 +370,7 @@ final class MeshConnection implements Heartbeats.Monitored {
 
     private void sendNow(Buffer frames) {
         if (!closed) {
-            var unused = socket.write(frames); // A failure reaches the socket's close handler.
+            var _ = socket.write(frames); // A failure reaches the socket's close handler.
         }
     }
 
@@ -404,7 +404,7 @@ final class MeshConnection implements Heartbeats.Monitored {
     public void close(String reason) {
         // The socket's own close first sends the pending bytes, which can take forever if the peer
         // is cut off.
-        var unused = Channels.of(socket).close();
+        var _ = Channels.of(socket).close();
         end(reason);
     }
 

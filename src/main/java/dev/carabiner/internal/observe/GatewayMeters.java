@@ -40,7 +40,7 @@ final class GatewayMeters implements GatewayObserver {
             responses[status] = new LazyCounter(() -> responses(own));
         }
         for (ErrorCode code : ErrorCode.values()) {
-            Counter unused = responses(code.status()); // These begin at 0 too.
+            var _ = responses(code.status()); // These begin at 0 too.
         }
         loopDelay = LockMeters.loopDelay(registry, "gateways");
         slowReaders = Counter.builder("carabiner.slow.readers.closed")

@@ -203,7 +203,7 @@ public final class CoordinatorLink implements LockLink {
 
     @Override
     public void unwatch(String lock) {
-        Future<Void> unused = call(Op.WATCH_STOP, services -> {
+        Future<Void> _ = call(Op.WATCH_STOP, services -> {
             services.member().watches().stop(watcher, new Topic.Lock(AcquireArgs.lock(lock)));
             return Future.succeededFuture();
         });

@@ -78,7 +78,7 @@ public final class JoiningOperations implements Operations {
             if (op == Op.CLUSTER_BEGIN_ANEW) {
                 return cluster.beginAnew(BeginAnewArgs.parse(args)).map(group -> JsonObject.of("group", group));
             }
-            NoArgs unused = NoArgs.parse(args);
+            var _ = NoArgs.parse(args);
             return cluster.get().map(ClusterDocument::toJson);
         }
 

@@ -314,7 +314,7 @@ public final class MemberOperations implements Operations {
     }
 
     private static Future<JsonObject> withoutArgs(JsonObject args, Supplier<Future<JsonObject>> operation) {
-        NoArgs unused = NoArgs.parse(args);
+        var _ = NoArgs.parse(args);
         return operation.get();
     }
 

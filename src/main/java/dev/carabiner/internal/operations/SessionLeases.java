@@ -211,7 +211,7 @@ public final class SessionLeases {
         closed = true;
         subscriptions.leave().forEach((key, token) -> {
             // The retries are bounded: if no owner replies, the lease expires.
-            Future<Void> unused = operations.close(key, token);
+            var _ = operations.close(key, token);
         });
     }
 

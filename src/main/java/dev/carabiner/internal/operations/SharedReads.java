@@ -84,7 +84,7 @@ final class SharedReads<K, V> {
         private void beginNext() {
             if (next != null) {
                 delay.cancel();
-                Future<V> unused = next.begin();
+                var _ = next.begin();
             }
         }
     }

@@ -146,6 +146,7 @@ final class Arguments {
     }
 
     /** A list of at most this many fencing tokens; empty if the field is missing. */
+    @SuppressWarnings("MixedMutabilityReturnType")
     List<FencingToken> tokens(String field, int most) {
         if (!has(field)) {
             return List.of();

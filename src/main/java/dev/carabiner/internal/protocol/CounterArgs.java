@@ -18,7 +18,7 @@ public record CounterArgs(String counter, OptionalLong expected, long value) {
 
     /** Parses {@code counter.get}, which adds 0. */
     public static CounterArgs parseGet(JsonObject json) {
-        Arguments unused = Arguments.of(json, COUNTER);
+        var _ = Arguments.of(json, COUNTER);
         return new CounterArgs(counterIn(json), OptionalLong.empty(), 0);
     }
 

@@ -113,6 +113,7 @@ public final class Contexts {
      * Whether the caller runs on this context, or on a duplicate of it. Vert.x makes those for
      * periodic timers too, and a socket keeps the one on which it was opened.
      */
+    @SuppressWarnings("ReferenceEquality")
     public static boolean isCurrent(Context context) {
         Context current = Vertx.currentContext();
         return current != null && root(current) == context;
@@ -204,7 +205,7 @@ public final class Contexts {
      * Closes {@code hook} with the verticle of this context, or with Vert.x if it belongs to none.
      */
     public static void onClose(Context context, Closeable hook) {
-        boolean unused = tryOnClose(context, hook);
+        var _ = tryOnClose(context, hook);
     }
 
     /** The same. Returns false if the context has closed already, and then closes nothing. */
@@ -214,7 +215,7 @@ public final class Contexts {
 
     /** Removes a hook that {@link #onClose}, {@link #tryOnClose} or {@link #onUndeploy} added. */
     public static void forget(Context context, Closeable hook) {
-        boolean unused = of(context).closeFuture().remove(hook);
+        var _ = of(context).closeFuture().remove(hook);
     }
 
     /** Closes {@code hook} with Vert.x. */
@@ -229,7 +230,7 @@ public final class Contexts {
 
     /** Removes a hook that was added to close with Vert.x. */
     public static void forget(Vertx vertx, Closeable hook) {
-        boolean unused = ((VertxInternal) vertx).closeFuture().remove(hook);
+        var _ = ((VertxInternal) vertx).closeFuture().remove(hook);
     }
 
     /** Whether the verticle of this context has stopped, or its Vert.x closes if it belongs to none. */

@@ -66,7 +66,7 @@ public final class LibraryVersions {
     /** Asks Vert.x, for it can use other libraries than Jackson 2. */
     private static Optional<String> jsonMissing() {
         try {
-            Object unused = Json.CODEC;
+            var _ = Json.CODEC;
             return Optional.empty();
         } catch (NoClassDefFoundError missing) {
             return Optional.of("class path: without com.fasterxml.jackson.core:jackson-core"

@@ -11,6 +11,6 @@ public final class VertxLogging {
      * user if it has no provider. Vert.x hides that warning, and Netty does not.
      */
     public static void initialize() {
-        var unused = LoggerFactory.getLogger(VertxLogging.class);
+        var _ = LoggerFactory.getLogger(VertxLogging.class);
     }
 }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.carabiner.cluster.TestDirectories;
 import dev.carabiner.internal.hazelcast.ClusterMember;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetSocket;
@@ -55,6 +54,6 @@ final class DistantJoinIT {
     private static void relay(Vertx vertx, NetSocket near, NetSocket far) {
         far.handler(bytes -> vertx.setTimer(DELAY_MILLIS, due -> near.write(bytes)));
         far.closeHandler(closed -> vertx.setTimer(DELAY_MILLIS, due -> near.close()));
-        Future<Void> unused = near.pipeTo(far);
+        var _ = near.pipeTo(far);
     }
 }

@@ -65,7 +65,7 @@ final class DropInTroubleIT {
 
     @Test
     void hazelcastMembers_withoutCarabiner_holdNobodyUp() {
-        var unused = applications.instance(0);
+        var _ = applications.instance(0);
         applications.start(new HazelcastClusterManager(applications.instance(1)));
         CarabinerClusterManager manager = applications.manager(2, Map.of());
         assertThat(await(manager.checkHealth()).status()).isEqualTo(Status.DOWN);

@@ -51,7 +51,7 @@ final class FrozenMemberIT {
             Vertx holder = members.member(0).vertx();
             Stream.concat(members.all().stream().map(Carabiner::vertx), Stream.of(newcomer))
                     .forEach(vertx -> hazelcast(vertx).demoteLocalDataMember());
-            Lease unused = TestCluster.await(members.member(2)
+            var _ = TestCluster.await(members.member(2)
                     .locks()
                     .acquire("closing", LockOptions.defaults().withTtl(Duration.ofMinutes(5))));
             String unusedId = TestCluster.await(members.member(2)

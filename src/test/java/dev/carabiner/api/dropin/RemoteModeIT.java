@@ -124,7 +124,7 @@ final class RemoteModeIT {
 
             Future<Lock> waiting = lock(vertx, 60_000);
             for (int worker = 0; worker < VertxOptions.DEFAULT_WORKER_POOL_SIZE; worker++) {
-                var unused = vertx.executeBlocking(() -> await(waiting), false); // Connecting must need none of them.
+                var _ = vertx.executeBlocking(() -> await(waiting), false); // Connecting must need none of them.
             }
             durable.restart(0);
             Lock held = await(waiting);

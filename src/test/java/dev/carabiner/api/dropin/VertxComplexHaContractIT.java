@@ -14,6 +14,7 @@ public final class VertxComplexHaContractIT extends ComplexHATest {
     @Test
     @Repeat(times = 3)
     @Override
+    @SuppressWarnings("JUnitMethodInvoked")
     public void testComplexFailover() {
         members = new PlainMembers(8, Map.of()); // All rounds use one instance of this class.
         super.testComplexFailover();

@@ -107,12 +107,14 @@ public class VertxLockContractIT extends ClusteredAsynchronousLockTest {
 
     @Test
     @Override
+    @SuppressWarnings("JUnitMethodInvoked")
     public void testLockReleasedForClosedNode() throws Exception {
         super.testLockReleasedForClosedNode();
     }
 
     @Test
     @Override
+    @SuppressWarnings("JUnitMethodInvoked")
     public void testLockReleasedForKilledNode() throws Exception {
         super.testLockReleasedForKilledNode();
     }

@@ -59,6 +59,7 @@ public final class VertxMapContractIT extends ClusteredAsyncMapTest {
 
     @Test
     @Override
+    @SuppressWarnings("JUnitMethodInvoked")
     public void testMapReplaceTtlWithPreviousValue() {
         TestCluster.await(map("foo").put("key", "old"));
         testMapReplaceTtl();
@@ -66,6 +67,7 @@ public final class VertxMapContractIT extends ClusteredAsyncMapTest {
 
     @Test
     @Override
+    @SuppressWarnings("JUnitMethodInvoked")
     public void testMapReplaceIfPresentTtl() {
         TestCluster.await(map("foo").put("key", "old"));
         testMapReplaceIfPresentTtlWhenNotPresent();

@@ -50,20 +50,19 @@ final class Counter implements TypedEntity<Counter.Command, String> {
 
     @Override
     public Future<String> handle(Command command) {
-        if (command instanceof Add add) {
-            sum += add.amount();
-            story.add("sum " + sum);
-        } else if (command instanceof WhoAmI) {
-            return Future.succeededFuture(
-                    context.caller().map(who -> "client " + who).orElse("member") + ", token " + context.token());
-        } else if (command instanceof Refuse) {
-            throw new EntityRefusal("not today");
-        } else if (command instanceof Throw) {
-            throw new IllegalStateException("the password is secret");
-        } else if (command instanceof Later later) {
-            context.after(Duration.ofSeconds(later.seconds()), () -> handle(later.command()));
-        } else {
-            context.end();
+        switch (command) {
+            case Add add -> {
+                sum += add.amount();
+                story.add("sum " + sum);
+            }
+            case WhoAmI _ -> {
+                return Future.succeededFuture(
+                        context.caller().map(who -> "client " + who).orElse("member") + ", token " + context.token());
+            }
+            case Refuse _ -> throw new EntityRefusal("not today");
+            case Throw _ -> throw new IllegalStateException("the password is secret");
+            case Later later -> context.after(Duration.ofSeconds(later.seconds()), () -> handle(later.command()));
+            default -> context.end();
         }
         return Future.succeededFuture("" + sum);
     }

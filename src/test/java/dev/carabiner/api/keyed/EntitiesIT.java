@@ -70,7 +70,7 @@ final class EntitiesIT {
         for (int member = 0; member < 3; member++) {
             IntStream.range(0, 2_000).forEach(i -> replies.add(sender.request("key-" + i % 10, i)));
             host(member, ONE.withPartitions(8), counter);
-            var unused = await(replies.get(replies.size() - 1_900));
+            var _ = await(replies.get(replies.size() - 1_900));
             if (member > 0) {
                 await(hosts.get(member - 1).close());
             }

@@ -105,7 +105,7 @@ final class EntityTesterTest {
                     .cancel();
             return slow.future();
         });
-        var unused = tester.request("a", "slow");
+        var _ = tester.request("a", "slow");
 
         tester.advance(Duration.ofSeconds(5));
         assertThat(story).isEmpty();
@@ -127,7 +127,7 @@ final class EntityTesterTest {
     @Test
     void timer_thatRepeats_doesNotKeepAnIdleInstanceAlive() {
         EntityTester<String, Void> tester = plain(context -> message -> tick(context));
-        var unused = tester.request("a", "begin");
+        var _ = tester.request("a", "begin");
 
         tester.advance(Duration.ofHours(1));
 
@@ -141,7 +141,7 @@ final class EntityTesterTest {
             context.after(SECOND, () -> slowTick(context, running));
             return Future.succeededFuture();
         });
-        var unused = tester.request("a", "begin");
+        var _ = tester.request("a", "begin");
 
         tester.advance(Duration.ofSeconds(3));
         for (int ticks = 0; ticks < 100 && !running.isEmpty(); ticks++) {
@@ -171,7 +171,7 @@ final class EntityTesterTest {
         });
         Future<?> expired = tester.request("a", "first");
         tester.advance(Duration.ofSeconds(35));
-        var unused = tester.request("a", "second");
+        var _ = tester.request("a", "second");
 
         slowLoad.complete();
 

@@ -270,7 +270,7 @@ final class KeyedChangeIT {
                             .await()
                             .succeeded());
             Promise<Void> stopped = Promise.promise();
-            String unused = TestCluster.await(leaving.vertx().deployVerticle(new VerticleBase() {
+            var _ = TestCluster.await(leaving.vertx().deployVerticle(new VerticleBase() {
                 @Override
                 public Future<?> stop() {
                     return stopped.future();

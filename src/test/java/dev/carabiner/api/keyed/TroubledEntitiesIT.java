@@ -136,7 +136,7 @@ final class TroubledEntitiesIT {
         await(leaving.close());
         end.complete();
 
-        var unused = await(traffic);
+        var _ = await(traffic);
         assertThat(List.of(loads.get(), closes.get())).containsOnly(40);
     }
 
@@ -161,7 +161,7 @@ final class TroubledEntitiesIT {
         await(leaving.close());
         end.complete();
 
-        var unused = await(traffic);
+        var _ = await(traffic);
         assertThat(traffic.succeeded()).isTrue();
     }
 
@@ -191,7 +191,7 @@ final class TroubledEntitiesIT {
         await(closed.future());
 
         verticle.runOnContext(now -> {
-            Future<Void> unused = at(0).send("callee", "of the verticle", SOON);
+            var _ = at(0).send("callee", "of the verticle", SOON);
             proceed.complete();
         });
 
@@ -323,7 +323,7 @@ final class TroubledEntitiesIT {
                                 .ready(),
                         new DeploymentOptions().setThreadingModel(ThreadingModel.WORKER)));
         try (Warnings warnings = Warnings.open()) {
-            var unused = sender.request("stuck", "", SOON);
+            var _ = sender.request("stuck", "", SOON);
             TestCluster.awaitUntil(
                     "the warning",
                     () -> !warnings.with("key \"stuck\"; the thread of its type is blocked")
@@ -351,7 +351,7 @@ final class TroubledEntitiesIT {
 
     private Future<?> spin(EntityContext context, AtomicInteger turns) {
         if (turns.getAndIncrement() == 0) {
-            var unused = Vertx.currentContext()
+            var _ = Vertx.currentContext()
                     .owner()
                     .timer(1, TimeUnit.NANOSECONDS)
                     .onComplete(due -> turnsBeforeATimer.complete(turns.get()));

@@ -304,7 +304,7 @@ final class BlockingLocksIT {
         LeasedLock lock = side.locks().asLock(name);
         assertThat(lock.tryLock(1, TimeUnit.NANOSECONDS)).isTrue();
 
-        var unused = BlockingCall.start(() -> {
+        var _ = BlockingCall.start(() -> {
                     assertThat(lock.tryLock()).isFalse();
                     assertThat(lock.tryLock(Long.MIN_VALUE, TimeUnit.DAYS)).isFalse();
                     long before = System.nanoTime();

@@ -151,6 +151,7 @@ final class JavaLocksIT {
     }
 
     @Test
+    @SuppressWarnings("ReferenceEquality")
     void withLock_byAllMembers_neverOverlapsAndCompletesOnTheCallersContext() throws Exception {
         AtomicInteger inside = new AtomicInteger();
         AtomicInteger most = new AtomicInteger();

@@ -222,7 +222,7 @@ final class LockServiceIT {
         TestClient holder = clients.socket(cluster.member(0));
         TestClients.Socket waiter = clients.socket(cluster.member(1));
         JsonObject lease = holder.ask("lock.acquire", lock("left").put("wait", 10_000));
-        Future<JsonObject> unused = waiter.call("lock.acquire", lock("left").put("wait", 60_000));
+        var _ = waiter.call("lock.acquire", lock("left").put("wait", 60_000));
         awaitWaiting(holder, "left", 1);
         waiter.close().await(60, TimeUnit.SECONDS);
 

@@ -49,7 +49,7 @@ final class HolderEndIT {
                 case "close" -> member.close();
                 case "vertx" -> member.vertx().close();
                 default -> {
-                    JsonObject unused = TestClient.bus(cluster.member(0))
+                    var _ = TestClient.bus(cluster.member(0))
                             .ask("members.drain", JsonObject.of("name", member.name()));
                     yield member.closed();
                 }
@@ -62,7 +62,7 @@ final class HolderEndIT {
             await(taken.release());
             assertThat(await(overlap)).isFalse();
             assertThat(losses).allMatch(loss -> loss.result() == Lease.Loss.GONE);
-            var unused = await(cluster.member(0)
+            var _ = await(cluster.member(0)
                     .locks()
                     .withLock("plain/" + way, Worker.OPTIONS, lease -> Future.succeededFuture()));
         } finally {
@@ -76,7 +76,7 @@ final class HolderEndIT {
         Promise<Void> stopped = Promise.promise();
         try {
             Promise<Leadership> started = Promise.promise();
-            var unused = member.deploySingleton("slow", SingletonOptions.defaults(), term -> new VerticleBase() {
+            var _ = member.deploySingleton("slow", SingletonOptions.defaults(), term -> new VerticleBase() {
                 @Override
                 public Future<?> start() {
                     started.complete(term);
@@ -147,7 +147,7 @@ final class HolderEndIT {
             await(client.locks().withLock("own close", Worker.OPTIONS, lease -> client.close()));
 
             await(client.closed());
-            var unused = await(
+            var _ = await(
                     cluster.member(0).locks().withLock("own close", Worker.OPTIONS, lease -> Future.succeededFuture()));
         } finally {
             await(vertx.close());

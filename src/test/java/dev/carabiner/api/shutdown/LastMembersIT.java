@@ -148,7 +148,7 @@ final class LastMembersIT {
         VerticleBase verticle = new VerticleBase() {
             @Override
             public Future<?> start() {
-                Future<?> unused = begin.get();
+                var _ = begin.get();
                 return Future.succeededFuture();
             }
 
@@ -157,6 +157,6 @@ final class LastMembersIT {
                 return stop.get();
             }
         };
-        var unused = await(member.vertx().deployVerticle(verticle, new DeploymentOptions().setThreadingModel(threads)));
+        var _ = await(member.vertx().deployVerticle(verticle, new DeploymentOptions().setThreadingModel(threads)));
     }
 }

@@ -32,9 +32,9 @@ public final class RedeployingServer {
     public static final class WithClient implements Consumer<String> {
         @Override
         public void accept(String url) {
-            EntityType<Integer, String> unused = EntityType.of("numbers", Integer.class, String.class);
+            var _ = EntityType.of("numbers", Integer.class, String.class);
             try (BlockingClient client = BlockingClient.connect(ClientOptions.of(url))) {
-                long unusedToken = client.locks()
+                var _ = client.locks()
                         .withLock("redeployed/café", LockOptions.defaults().waitingForEver(), BlockingLease::token);
             } catch (InterruptedException interrupted) {
                 throw new IllegalStateException(interrupted);

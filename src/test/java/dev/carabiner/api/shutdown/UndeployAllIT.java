@@ -33,7 +33,7 @@ final class UndeployAllIT {
             Vertx holder = members.start();
             await(other.sharedData().getLockWithTimeout("warm", 60_000)).release();
             Promise<Lock> held = Promise.promise();
-            String unused = await(holder.deployVerticle(context ->
+            String _ = await(holder.deployVerticle(context ->
                     holder.sharedData().getLockWithTimeout("held", 60_000).onComplete(held)));
 
             undeployAll(holder);

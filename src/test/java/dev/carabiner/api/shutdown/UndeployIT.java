@@ -71,7 +71,7 @@ final class UndeployIT {
         Lease first = await(member.locks().acquire(lock, OPTIONS));
         Promise<Void> started = Promise.promise();
         Future<String> deployed = deploy(threads, () -> {
-            var unused = List.of(
+            var _ = List.of(
                     member.election(election).campaign("me"),
                     member.locks().acquire(lock, OPTIONS),
                     member.locks()
@@ -129,7 +129,7 @@ final class UndeployIT {
     void undeploy_ofAVerticleWhoseWorkDiesWithItsTimer_freesTheLock() {
         Promise<Lease> working = Promise.promise();
         String id = await(deploy(ThreadingModel.EVENT_LOOP, () -> {
-            var unused = member.locks().withLock("dead work", OPTIONS.withTtl(Duration.ofSeconds(3)), lease -> {
+            var _ = member.locks().withLock("dead work", OPTIONS.withTtl(Duration.ofSeconds(3)), lease -> {
                 working.complete(lease);
                 Promise<Void> later = Promise.promise();
                 member.vertx().setTimer(600_000, timer -> later.complete());
@@ -141,7 +141,7 @@ final class UndeployIT {
         Promise<Lease.Loss> told = Promise.promise();
         String worker = await(deploy(ThreadingModel.WORKER, () -> {
             Promise<Void> begun = Promise.promise();
-            var unused = member.locks().withLock("dead worker", OPTIONS.withTtl(Duration.ofSeconds(20)), lease -> {
+            var _ = member.locks().withLock("dead worker", OPTIONS.withTtl(Duration.ofSeconds(20)), lease -> {
                 lease.lost().onComplete(told);
                 begun.complete();
                 return Promise.promise().future();
@@ -200,7 +200,7 @@ final class UndeployIT {
             if (round % 3 == 1) {
                 await(released);
             } else if (round % 3 == 2) {
-                var unused = await(request.granted());
+                var _ = await(request.granted());
             }
 
             await(request.cancel());

@@ -35,13 +35,13 @@ final class Worker extends VerticleBase implements AutoCloseable {
     /** Returns when the work has begun. */
     static Worker deploy(Vertx vertx, Locks locks, String lock) {
         Worker worker = new Worker(locks, lock);
-        var unused = await(vertx.deployVerticle(worker));
+        var _ = await(vertx.deployVerticle(worker));
         return worker;
     }
 
     /** Deploys a verticle whose stop() waits for a withLock that gets no lock. */
     static void standBy(Vertx vertx, Locks locks, String lock) {
-        var unused = await(vertx.deployVerticle(new VerticleBase() {
+        var _ = await(vertx.deployVerticle(new VerticleBase() {
             private Future<?> work = Future.succeededFuture();
 
             @Override

@@ -39,7 +39,7 @@ final class Call implements AutoCloseable {
     }
 
     long answeredNanos() throws Exception {
-        Outcome unused = outcome();
+        var _ = outcome();
         return answeredNanos;
     }
 

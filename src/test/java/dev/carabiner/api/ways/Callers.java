@@ -102,7 +102,7 @@ final class Callers implements AutoCloseable {
 
     /** Waits until each shard grants locks, which a new one does not. */
     static void awaitService(Carabiner member) {
-        var unused = await(Future.all(IntStream.range(0, 200)
+        var _ = await(Future.all(IntStream.range(0, 200)
                 .mapToObj(number -> member.locks()
                         .withLock("first-" + number, Wait.LONG.options(), lease -> Future.succeededFuture()))
                 .toList()));
@@ -147,7 +147,7 @@ final class Callers implements AutoCloseable {
                 .toList();
         for (BlockingCall<Way> one : closing) {
             try {
-                Way unused = one.result();
+                var _ = one.result();
             } catch (Exception failed) {
                 throw new ExecutionException(failed);
             }

@@ -87,7 +87,7 @@ final class DurableMembers implements AutoCloseable {
         var manager = (HazelcastClusterManager) ((VertxInternal) member(index).vertx()).clusterManager();
         manager.getHazelcastInstance().getLifecycleService().terminate();
         gatewayRelays.get(index).close();
-        Future<Void> unused = member(index).close(); // This takes long, because no member responds.
+        var _ = member(index).close(); // This takes long, because no member responds.
     }
 
     /** Starts a killed member again. Its URL stays dead. */

@@ -79,7 +79,7 @@ final class Relay {
 
     private void forward(NetSocket from, NetSocket to) {
         from.handler(bytes -> after(latencyMillis, () -> {
-                    Future<Void> unused = to.write(bytes);
+                    var _ = to.write(bytes);
                 }))
                 .exceptionHandler(reset -> {})
                 .closeHandler(ended -> after(latencyMillis, () -> close(to)))
@@ -87,7 +87,7 @@ final class Relay {
     }
 
     private static void close(NetSocket socket) {
-        Future<Void> unused = socket.close();
+        var _ = socket.close();
     }
 
     private void after(long millis, Runnable step) {

@@ -74,7 +74,7 @@ final class SecondGrantIT {
     private void grantAgain(DurableMembers members, List<JsonObject> leases) {
         // Only the connection that has renewed a lease last is told of its end.
         TestClient atOwner = outside.http(members.member(OWNER));
-        var unused = await(Future.all(leases.stream()
+        var _ = await(Future.all(leases.stream()
                 .map(lease ->
                         atOwner.insist("lock.renew", lease).compose(ours -> atOwner.insist("lock.release", lease)))
                 .toList()));

@@ -51,7 +51,7 @@ final class WaysOutageIT {
             Promise<Void> connecting = slow.holdDials();
             try (Callers callers = new Callers(ALL, way -> new Target(members.member(0), List.of(slow.url())))) {
                 callers.ask(Question.FIRST_CALL_WHILE_CONNECTING_TAKES_2_S, caller -> {
-                    Driver unused = caller.driver();
+                    var _ = caller.driver();
                     outside.vertx().setTimer(2_000, due -> connecting.complete());
                     return caller.acquireFree(Wait.SHORT);
                 });

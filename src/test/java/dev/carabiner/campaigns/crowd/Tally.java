@@ -84,15 +84,14 @@ final class Tally {
     }
 
     static String code(Throwable failure) {
-        if (failure instanceof LockException known) {
-            return known.code();
-        } else if (failure instanceof OperationFailure known) {
-            return known.code().label();
-        } else if (failure instanceof ReplyException reply) {
-            return reply.failureCode() < 0
-                    ? reply.failureType().name()
-                    : String.valueOf(reply.getMessage()).split(":", 2)[0];
-        }
-        return failure.getClass().getSimpleName();
+        return switch (failure) {
+            case LockException known -> known.code();
+            case OperationFailure known -> known.code().label();
+            case ReplyException reply ->
+                reply.failureCode() < 0
+                        ? reply.failureType().name()
+                        : String.valueOf(reply.getMessage()).split(":", 2)[0];
+            default -> failure.getClass().getSimpleName();
+        };
     }
 }

@@ -67,6 +67,7 @@ final class LiveLink {
         sockets.connect(options).onSuccess(this::connected).onFailure(refused -> moveOn(pause()));
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void connected(WebSocket accepted) {
         socket = accepted;
         accepted.textMessageHandler(text -> heard(new JsonObject(text)));
@@ -118,6 +119,7 @@ final class LiveLink {
                 .onFailure(broken -> giveUp(to));
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void giveUp(WebSocket suspect) {
         if (socket == suspect) {
             drop(suspect);

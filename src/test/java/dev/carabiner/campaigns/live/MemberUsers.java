@@ -99,7 +99,7 @@ final class MemberUsers {
             locks.acquire("free/" + member + "/" + startNanos, WAITING)
                     .onSuccess(lease -> tookNanosByStart.put(startNanos, System.nanoTime() - startNanos))
                     .onSuccess(lease -> {
-                        var unused = lease.release(); // If it fails, the lease expires.
+                        var _ = lease.release(); // If it fails, the lease expires.
                     });
         });
     }

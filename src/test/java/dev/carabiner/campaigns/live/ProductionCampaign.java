@@ -219,7 +219,7 @@ final class ProductionCampaign {
                   - {job_name: shop, scheme: https, tls_config: {ca_file: shop/ca.pem}, authorization: {credentials_file: new}, static_configs: [{targets: ['%s:8080']}]}
                 """.formatted(
                 Path.of("docker/alerts.yaml").toAbsolutePath(), networks.get(0).host(2)));
-        var unused = operator()
+        var _ = operator()
                 .start(
                         "exec prometheus --config.file prometheus.yaml --storage.tsdb.path metrics --web.listen-address 127.0.0.1:9090");
         String fires =

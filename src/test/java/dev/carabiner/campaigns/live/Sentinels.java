@@ -48,7 +48,7 @@ final class Sentinels {
         Lease before = leases.remove(lock);
         if (before != null) {
             // If this fails, so does the acquire.
-            var unused = service.ask(lock, "release", new JsonObject().put("leaseId", before.id()));
+            var _ = service.ask(lock, "release", new JsonObject().put("leaseId", before.id()));
         }
         String id = "sentinel-" + ++taken;
         MemberGateway.Answer answer =

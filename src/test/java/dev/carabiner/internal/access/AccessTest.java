@@ -96,14 +96,12 @@ class AccessTest {
     @EnumSource(Op.class)
     void check_nothingGranted_letsNothingThroughButWhatShowsNothing(Op op) {
         JsonObject args = JsonObject.of("lock", "a", "counter", "a");
-        if (op == Op.WATCH_START) {
-            args = new JsonObject("{\"topics\":[\"lock:a\"]}");
-        } else if (op == Op.ENTITY_REQUEST) {
-            args = JsonObject.of("entity", "a", "key", "b", "message", 1);
-        } else if (op == Op.ENTITY_HOSTS) {
-            args = JsonObject.of("entity", "a");
-        } else if (op == Op.LOCK_LIST || op == Op.LOCK_NAMES) {
-            args = new JsonObject();
+        switch (op) {
+            case Op.WATCH_START -> args = new JsonObject("{\"topics\":[\"lock:a\"]}");
+            case Op.ENTITY_REQUEST -> args = JsonObject.of("entity", "a", "key", "b", "message", 1);
+            case Op.ENTITY_HOSTS -> args = JsonObject.of("entity", "a");
+            case Op.LOCK_LIST, Op.LOCK_NAMES -> args = new JsonObject();
+            default -> {}
         }
         Caller nobody = caller("lock:read:nothing-of-that-name");
         JsonObject asked = args;

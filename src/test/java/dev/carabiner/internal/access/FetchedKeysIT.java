@@ -110,7 +110,7 @@ class FetchedKeysIT {
         server.publish(jwk(NEW, "new"));
 
         TestCluster.awaitUntil("the new key", () -> {
-            Future<Void> unused = authenticator.prepare(fresh);
+            var _ = authenticator.prepare(fresh);
             return accepts(authenticator, fresh);
         });
     }
@@ -191,7 +191,7 @@ class FetchedKeysIT {
         server.answer(request -> {
             request.response().setChunked(true);
             vertx.setPeriodic(20, tick -> {
-                var unused = request.response().write(" ");
+                var _ = request.response().write(" ");
             });
         });
 

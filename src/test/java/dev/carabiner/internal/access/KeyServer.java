@@ -59,6 +59,6 @@ final class KeyServer {
     }
 
     static void reply(HttpServerRequest request, int status, String body) {
-        var unused = request.response().setStatusCode(status).end(body);
+        var _ = request.response().setStatusCode(status).end(body);
     }
 }

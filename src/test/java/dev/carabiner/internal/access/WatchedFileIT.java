@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.internal.vertx.UnusableFiles;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import java.nio.charset.Charset;
@@ -45,7 +44,7 @@ class WatchedFileIT {
     }
 
     private static void write(Path path, String text) throws Exception {
-        Path unused = Files.writeString(path, text);
+        var _ = Files.writeString(path, text);
     }
 
     @Test
@@ -75,14 +74,14 @@ class WatchedFileIT {
     private static void awaitAfter(WatchedFile<Integer> file, Path path, String text, int expected) throws Exception {
         write(path, text);
         TestCluster.awaitUntil("the file is read", () -> {
-            Future<Void> unused = file.refresh();
+            var _ = file.refresh();
             return file.value() == expected;
         });
     }
 
     private void awaitUnusable(WatchedFile<Integer> file, List<String> settings) {
         TestCluster.awaitUntil("unusable: " + settings, () -> {
-            Future<Void> unused = file.refresh();
+            var _ = file.refresh();
             return UnusableFiles.of(vertx).settings().equals(settings);
         });
     }

@@ -97,11 +97,11 @@ final class AddressSurveyIT {
         int port = TestCluster.freePorts(1).remove();
         for (Map.Entry<String, String> each :
                 Map.of("127.0.0.1", "shop", "127.0.0.2", "bank").entrySet()) {
-            var unused = Await.result(vertx.createHttpServer(tls)
+            var _ = Await.result(vertx.createHttpServer(tls)
                     .requestHandler(request -> {
                         boolean allowed = request.path().equals("/locks/v1/cluster")
                                 && "Bearer secret".equals(request.getHeader("Authorization"));
-                        var unusedEnd = request.response()
+                        var _ = request.response()
                                 .setStatusCode(allowed ? 200 : 403)
                                 .end(JsonObject.of("cluster", each.getValue()).toBuffer());
                     })

@@ -306,8 +306,7 @@ class CommandsIT {
                 "-c",
                 "echo up; sleep 60; true")) {
             lock.awaitLine("up"::equals, BOUND);
-            JsonObject unused =
-                    ask("lock.break", new JsonObject().put("lock", "contained").put("reason", "test"));
+            var _ = ask("lock.break", new JsonObject().put("lock", "contained").put("reason", "test"));
 
             assertThat(lock.awaitExit(BOUND)).isEqualTo(75);
         }
@@ -381,7 +380,7 @@ class CommandsIT {
                 "lock", "pair/a", "--also", "pair/b", "--ttl", "4m", "--grace", "90s", "--", "sh", "-c", script)) {
             lock.awaitLine("up"::equals, BOUND);
 
-            JsonObject unused = ask("lock.break", JsonObject.of("lock", "pair/b", "reason", "test"));
+            var _ = ask("lock.break", JsonObject.of("lock", "pair/b", "reason", "test"));
 
             lock.awaitLine("asked"::equals, BOUND);
             assertThat(held("pair/a")).isPresent();
@@ -398,7 +397,7 @@ class CommandsIT {
         try (ChildProcess lock = command("lock", "idle/b", "--also", "idle/a")) {
             lock.awaitLine(line -> line.startsWith("locked idle/a token="), BOUND);
 
-            JsonObject unused = ask("lock.break", JsonObject.of("lock", "idle/a", "reason", "test"));
+            var _ = ask("lock.break", JsonObject.of("lock", "idle/a", "reason", "test"));
 
             assertThat(lock.awaitExit(BOUND)).isEqualTo(75);
             assertThat(lock.out()).hasSize(2).first().asString().startsWith("locked idle/b token=");

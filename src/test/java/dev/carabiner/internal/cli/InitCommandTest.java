@@ -128,8 +128,7 @@ class InitCommandTest {
     void secondRun_afterEdits_keepsThemAndRefreshesTheTokens() throws IOException {
         edit("a/carabiner.yaml", "auth:", "zone: east\nauth:");
         edit("a/carabiner.service", "-Xmx1g", "-Xmx2g");
-        var unused =
-                CommandRun.of(Map.of(), "token", "billing", "--scope", "lock:write", "--file", root + "/tokens.yaml");
+        var _ = CommandRun.of(Map.of(), "token", "billing", "--scope", "lock:write", "--file", root + "/tokens.yaml");
         before = contents();
 
         assertThat(init(root, "").out()).anyMatch(line -> line.contains("Copy each changed"));
@@ -444,7 +443,7 @@ class InitCommandTest {
     }
 
     private List<String> names(String name) throws Exception {
-        TlsIdentity unused = member(name);
+        var _ = member(name);
         return certificate(name + "/member.pem").getSubjectAlternativeNames().stream()
                 .map(entry -> (String) entry.get(1))
                 .toList();

@@ -200,9 +200,9 @@ final class JavaStartTest {
 
     /** Runs on copies, because the locale of the call may be unable to name the project's folder. */
     private String lockWithoutVertx() throws Exception {
-        String copy = "cp -R '%s' classes && cp '%s' picocli.jar";
-        assertThat(run(copy.formatted(location(Main.class), location(CommandLine.class))))
-                .isEqualTo(new ProgramRun(0, ""));
+        String copy = "cp -R '%s' classes && cp '%s' picocli.jar"
+                .formatted(location(Main.class), location(CommandLine.class));
+        assertThat(run(copy)).isEqualTo(new ProgramRun(0, ""));
         String classes = root.resolve("classes") + ":" + root.resolve("picocli.jar");
         return "\"$JAVA_HOME/bin/java\" -cp '" + classes + "' " + Main.class.getName() + " lock";
     }

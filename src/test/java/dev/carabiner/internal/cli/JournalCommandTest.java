@@ -35,7 +35,7 @@ class JournalCommandTest {
         SimContext member = scheduler.context("member");
         SimDisk disk = new SimDisk(scheduler);
         member.run(() -> {
-            var unused = JournalStorage.open(
+            var _ = JournalStorage.open(
                     disk.openFor(member),
                     new JournalHead("00000000000000ab", name, Map.of("cluster.name", "shop", "locks.shards", "4"), 1),
                     JournalContent.none(),

@@ -182,7 +182,7 @@ public final class ConsensusTestCluster {
     }
 
     private void transmit(String from, String to, Buffer message) {
-        var unused = time.after(Duration.ofMillis(1), () -> {
+        var _ = time.after(Duration.ofMillis(1), () -> {
             if (!dead.contains(to) && !dead.contains(from) && !cut.test(from, to)) {
                 member(to).receive(from, message);
                 arrived.accept(PacketCodec.decode(from, message));
@@ -257,7 +257,7 @@ public final class ConsensusTestCluster {
     /** Lets a voter fail to apply an entry, so that it gives up its seat and lives on. */
     void failApply(String id) {
         outOfMemory = id;
-        var unused = leader().call(new Operation.Raise(1));
+        var _ = leader().call(new Operation.Raise(1));
         for (int millis = 0; millis < 1_000 && !outOfMemory.isEmpty(); millis++) {
             time.passMillis(1);
         }

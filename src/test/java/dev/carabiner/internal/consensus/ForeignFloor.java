@@ -8,6 +8,6 @@ public final class ForeignFloor {
 
     /** Asks for a raise once, as a member does that comes from another group. */
     public static void raise(Consensus member, long floor) {
-        var unused = member.call(new Operation.Raise(floor));
+        var _ = member.call(new Operation.Raise(floor));
     }
 }

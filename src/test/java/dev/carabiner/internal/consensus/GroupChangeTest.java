@@ -171,7 +171,7 @@ class GroupChangeTest {
         cluster.write("a", number(5));
         cluster.outOfMemory = "b";
 
-        var unused = cluster.leader().call(new Operation.Raise(70));
+        var _ = cluster.leader().call(new Operation.Raise(70));
         cluster.pass(LONG);
         cluster.end("c");
 
@@ -208,7 +208,7 @@ class GroupChangeTest {
     @Test
     void voter_withASealThatOthersCouldCarryOutWithoutIt_doesNotGoOnAlone() {
         ConsensusTestCluster cluster = new ConsensusTestCluster("a", "b", "c");
-        var unused = cluster.member("c").leave();
+        var _ = cluster.member("c").leave();
         cluster.pass(LONG);
         Optional<Generation> ofTwo = cluster.member("b").generation();
         cluster.arrived = packet -> {

@@ -39,7 +39,7 @@ class LostVoterTest {
     void generationOfTwo_ofWhichOneGivesUpItsSeat_goesOnByItself(int format) {
         ConsensusTestCluster cluster = new ConsensusTestCluster("a", "b", "c");
         cluster.format = format;
-        var unused = cluster.member("c").leave();
+        var _ = cluster.member("c").leave();
         cluster.pass(LONG);
         cluster.end("c");
         cluster.write("a", number(5));
@@ -78,7 +78,7 @@ class LostVoterTest {
         cluster.cut = (from, to) -> from.equals(behind) || to.equals(behind);
         for (int turn = 0; turn < 90; turn++) {
             IntStream.range(0, 1_000).forEach(read -> {
-                var unused = cluster.leader().call(new Operation.Read("other"));
+                var _ = cluster.leader().call(new Operation.Read("other"));
             });
             cluster.pass(Duration.ofMillis(10));
         }

@@ -80,7 +80,7 @@ class RivalGroupTest {
     void member_thatLeavesItsGroupBesideARival_formsNoneDuringAShortCut() {
         ConsensusTestCluster cluster = pair();
         cluster.write("a", number(0));
-        var unused = cluster.member("b").leave();
+        var _ = cluster.member("b").leave();
         cluster.pass(LONG);
         cluster.vanish("b");
         hear(cluster.member("a"), "y", RIVAL, "x");
@@ -98,7 +98,7 @@ class RivalGroupTest {
     @Test
     void members_ofADissolvedGroup_waitForTheRival_butNotForEver() {
         ConsensusTestCluster cluster = new ConsensusTestCluster("a", "b", "c");
-        var unused = cluster.leader().seal(List.of(), "");
+        var _ = cluster.leader().seal(List.of(), "");
 
         cluster.pass(Duration.ofMillis(1_500));
         assertThat(cluster.group("a")).isEmpty();

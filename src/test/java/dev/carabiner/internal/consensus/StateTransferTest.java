@@ -10,7 +10,6 @@ import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
 import dev.carabiner.internal.consensus.seat.LogLimits;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
-import dev.carabiner.internal.consensus.state.OperationResult;
 import dev.carabiner.internal.consensus.state.Registers;
 import dev.carabiner.internal.consensus.state.Version;
 import dev.carabiner.internal.consensus.storage.GenerationTracker;
@@ -55,7 +54,7 @@ class StateTransferTest {
                 new Operation.Write("s", Version.NONE, LARGE),
                 new Operation.Count("n", OptionalLong.empty(), 3, "a", 1, 1, false));
         for (int index = 0; index < log.size(); index++) {
-            OperationResult unused = registers.apply(new Version(0, index + 1), log.get(index));
+            var _ = registers.apply(new Version(0, index + 1), log.get(index));
         }
         return registers;
     }
@@ -110,7 +109,7 @@ class StateTransferTest {
                 }
             };
 
-            var unused = cluster.leader().seal(List.of("a", "b", "d"), "a");
+            var _ = cluster.leader().seal(List.of("a", "b", "d"), "a");
             cluster.pass(Duration.ofSeconds(8));
 
             for (String id : List.of("a", "b", "c", "d")) {

@@ -61,7 +61,7 @@ final class EntityHostTest implements Ticker, Step.Runner {
                         EntityObserver.Host.NONE,
                         time,
                         this));
-        var unused = host.start(0, lease.result());
+        var _ = host.start(0, lease.result());
         long opening =
                 Objects.requireNonNull(host.openings(true).byPartition().get(0)).number();
 

@@ -174,7 +174,7 @@ public final class ScriptedOperations implements Operations {
         }
 
         private JsonObject watching(JsonObject args) {
-            WatchArgs unused = WatchArgs.parse(args);
+            var _ = WatchArgs.parse(args);
             JsonArray topics = args.getJsonArray("topics");
             JsonObject state = new JsonObject();
             topics.forEach(

@@ -53,7 +53,7 @@ final class ErrorFiguresTest {
     @ParameterizedTest
     @EnumSource
     void wait_tooLong_isSplitAtTheMaximum(Member member) {
-        var unused = locks.acquire("jobs", OPTIONS.waitingFor(Duration.ofMinutes(4)));
+        var _ = locks.acquire("jobs", OPTIONS.waitingFor(Duration.ofMinutes(4)));
         link.take("lock.acquire").answer().fail(member.outOfRange("wait", 50_000));
 
         assertThat(link.take("lock.acquire").args().getLong("wait")).isEqualTo(50_000);

@@ -76,7 +76,7 @@ public final class HolderQueues {
         }
         LockRequest acquire = Objects.requireNonNull(requests.get(key));
         Lease lease = acquire.granted().result();
-        var unused = switch (request.op()) {
+        var _ = switch (request.op()) {
             case LeaseOp.CANCEL -> acquire.cancel();
             case LeaseOp.RENEW -> lease.renew();
             case LeaseOp.DOWNGRADE -> lease.downgrade();

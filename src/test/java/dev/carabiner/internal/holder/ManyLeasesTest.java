@@ -151,7 +151,7 @@ final class ManyLeasesTest {
 
     @Test
     void cancel_beforeTheTurnOfAnAcquire_sendsNothing() {
-        var unused = ask(600, OPTIONS);
+        var _ = ask(600, OPTIONS);
         LockRequest last = locks.request("last", OPTIONS);
 
         cluster.now(last.cancel());
@@ -174,7 +174,7 @@ final class ManyLeasesTest {
     @Test
     void release_ofOneAmongManyReaders_writesOnlyThat() {
         for (int i = 0; i < 500; i++) {
-            var unused = cluster.member("m2").coordinator().acquire(LockTestCluster.shared("r" + i), 0, "connection");
+            var _ = cluster.member("m2").coordinator().acquire(LockTestCluster.shared("r" + i), 0, "connection");
         }
         cluster.time.passMillis(100);
         cluster.ring(2, List.of("m2"), List.of("m1"));

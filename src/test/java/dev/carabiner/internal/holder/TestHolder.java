@@ -46,7 +46,7 @@ public class TestHolder implements HolderContext {
 
     @Override
     public void run(Runnable task) {
-        Timer unused = after(Duration.ZERO, task);
+        var _ = after(Duration.ZERO, task);
     }
 
     @Override

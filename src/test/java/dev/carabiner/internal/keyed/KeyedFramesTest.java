@@ -219,7 +219,7 @@ final class KeyedFramesTest {
                 bad.setByte(random.nextInt(bad.length()), (byte) random.nextInt());
             }
             try {
-                Read unused = read(bad);
+                var _ = read(bad);
             } catch (IllegalArgumentException expected) {
                 refused++;
             }

@@ -187,6 +187,7 @@ final class KeyedMessagingIT {
     }
 
     @Test
+    @SuppressWarnings("ReferenceEquality")
     void consumer_getsItsMessagesOnItsOwnContextNeverInsideASender() throws Exception {
         ContextInternal own = ((VertxInternal) vertx).createEventLoopContext();
         Promise<KeyedMessaging.ConsumerRegistration> registration = Promise.promise();

@@ -127,7 +127,7 @@ final class KeyedOrderSimulationTest {
         }
 
         void later(long millis, Runnable task) {
-            var unused = time.after(Duration.ofMillis(millis), task);
+            var _ = time.after(Duration.ofMillis(millis), task);
         }
 
         /**
@@ -139,7 +139,7 @@ final class KeyedOrderSimulationTest {
                     now + Duration.ofMillis(random.nextInt(10)).toNanos(),
                     arrivals.getOrDefault(from + ">" + to, now) + 1);
             arrivals.put(from + ">" + to, at);
-            var unused = time.after(Duration.ofNanos(at - now), () -> {
+            var _ = time.after(Duration.ofNanos(at - now), () -> {
                 if (!dead.contains(to) && !dead.contains(from)) {
                     arrival.run();
                 }

@@ -69,7 +69,7 @@ class MembershipTest {
                                 Shards.owner(view, shard).orElseThrow().name().equals("returned"))
                         .count()));
 
-        SimMember unused = cluster.start("returned");
+        var _ = cluster.start("returned");
         scheduler.runFor(Duration.ofSeconds(20));
 
         assertThat(owned).hasSize(RingView.PARTS + 1).startsWith(0L).isSorted().doesNotHaveDuplicates();

@@ -103,6 +103,7 @@ class MembershipVerticleIT {
     }
 
     @Test
+    @SuppressWarnings("ReferenceEquality")
     void ring_answersOnTheContextOfItsCaller() throws Exception {
         MembershipVerticle member = verticle("a");
         await(deploy(member));

@@ -255,9 +255,9 @@ class MeshIT {
         // Before the hello, for Vert.x drops an answer that comes while there is no handler.
         stuck.handler(bytes -> {
             stuck.pause();
-            var unused = stuck.write(Frames.of(Frames.WELCOME, Buffer.buffer()));
+            var _ = stuck.write(Frames.of(Frames.WELCOME, Buffer.buffer()));
         });
-        var unusedToo = stuck.write(hello("test", "b", "b", 1, AGREED));
+        var _ = stuck.write(hello("test", "b", "b", 1, AGREED));
         awaitConnected(a, "b");
 
         assertThat(a.send("b", Traffic.BULK, Buffer.buffer(new byte[50 << 20]))).isTrue();
@@ -332,10 +332,10 @@ class MeshIT {
                     && answer.getByte(answer.length() - 1) == Frames.WELCOME
                     && answer.getInt(answer.length() - Frames.HEADER_BYTES) == 0) {
                 done.tryComplete(answer.toString());
-                var unused = socket.close();
+                var _ = socket.close();
             }
         });
-        var unused = socket.write(greeting);
+        var _ = socket.write(greeting);
         return TestCluster.await(done.future());
     }
 

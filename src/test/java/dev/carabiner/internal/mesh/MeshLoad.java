@@ -118,7 +118,7 @@ final class MeshLoad {
         Mesh mesh = open(Vertx.vertx(), "answering");
         mesh.context().runOnContext(now -> {
             mesh.onMessage(Traffic.LOCKS, (from, message) -> {
-                boolean unused = mesh.send(from, Traffic.LOCKS, message.copy());
+                var _ = mesh.send(from, Traffic.LOCKS, message.copy());
             });
             mesh.connectTo(List.of(new Peer("asking", "asking", to)));
         });

@@ -104,7 +104,7 @@ public final class SimMeshAccess implements MeshAccess {
     }
 
     private void tick() {
-        var unused = context.within(heartbeat, this::tick);
+        var _ = context.within(heartbeat, this::tick);
         long now = context.nanoTime();
         heartbeats.beat(wires.usesHeartbeats() ? List.copyOf(pulses.values()) : List.of(), now);
         long longestNanos = heartbeats.timeoutNanos();

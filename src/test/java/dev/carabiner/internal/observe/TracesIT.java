@@ -44,7 +44,7 @@ final class TracesIT implements SpanExporter {
     @Test
     void acquiresAndKeyedMessages_areInTheTraceOfTheirCaller_andNothingElseBeginsOne() {
         GlobalOpenTelemetry.resetForTest();
-        var unused = OpenTelemetrySdk.builder()
+        var _ = OpenTelemetrySdk.builder()
                 .setTracerProvider(SdkTracerProvider.builder()
                         .addSpanProcessor(SimpleSpanProcessor.create(this))
                         .build())

@@ -76,7 +76,7 @@ final class BacklogTest {
         assertThat(member.stats().backlog()).isEqualTo(395);
 
         SessionLeases other = session(); // With two acquires, it is too busy for the spare place.
-        var unused = other.acquire(LockTestCluster.request("bystander"), 0, false);
+        var _ = other.acquire(LockTestCluster.request("bystander"), 0, false);
         LeaseKey free = new LeaseKey(new LockName("free"), new LeaseId("a"));
         cluster.now(other.acquire(new LeaseRequest(free, LockMode.EXCLUSIVE, 1, 1, 60_000, "", "{}", ""), 0, false));
         assertThat(member.stats().saturated()).isFalse();
@@ -95,7 +95,7 @@ final class BacklogTest {
         cluster.time.passMillis(50);
         int before = member.stats().backlog();
 
-        var unused = crowd.acquire(LockTestCluster.request("busy"), 60_000, false);
+        var _ = crowd.acquire(LockTestCluster.request("busy"), 60_000, false);
         LeaseKey key = new LeaseKey(new LockName("free"), new LeaseId("quiet"));
         Future<Grant> quiet =
                 session().acquire(new LeaseRequest(key, LockMode.EXCLUSIVE, 1, 1, 60_000, "", "{}", ""), 0, false);
@@ -111,7 +111,7 @@ final class BacklogTest {
             SessionLeases busy = session();
             for (int j = 0; j < 5; j++) {
                 LeaseKey key = new LeaseKey(new LockName(i + "/" + j), new LeaseId("a"));
-                var unused = busy.acquire(
+                var _ = busy.acquire(
                         new LeaseRequest(key, LockMode.EXCLUSIVE, 1, 1, 60_000, "", "{}", ""), 60_000, false);
             }
         }
@@ -155,7 +155,7 @@ final class BacklogTest {
     @Test
     void waits_thatTheOwnerHasQueued_takeNoPlaceInTheWindow() {
         for (int i = 0; i < 40; i++) {
-            var unused = crowd.acquire(LockTestCluster.request("w" + i), 60_000, false);
+            var _ = crowd.acquire(LockTestCluster.request("w" + i), 60_000, false);
         }
         cluster.time.passMillis(1_000);
 
@@ -206,7 +206,7 @@ final class BacklogTest {
     @Test
     void release_behindItsAcquire_doesNotPassIt() {
         burst(100);
-        var unused = crowd.acquire(LockTestCluster.request("last"), 60_000, false);
+        var _ = crowd.acquire(LockTestCluster.request("last"), 60_000, false);
         Future<Released> release = crowd.release(new ReleaseArgs(LAST, Duration.ZERO), Principal.ANYBODY);
 
         cluster.time.passMillis(2_000);
@@ -280,7 +280,7 @@ final class BacklogTest {
         cluster.kill("m1");
         burst(5);
         Future<Grant> last = crowd.acquire(LockTestCluster.request("last"), 60_000, false);
-        var unused = crowd.cancel(LAST, Principal.ANYBODY);
+        var _ = crowd.cancel(LAST, Principal.ANYBODY);
 
         cluster.time.passMillis(2_000);
 

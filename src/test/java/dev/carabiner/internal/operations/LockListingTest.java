@@ -81,7 +81,7 @@ final class LockListingTest {
     }
 
     private void deliver(Buffer bytes) {
-        var unused = time.after(Duration.ofMillis(1), () -> {
+        var _ = time.after(Duration.ofMillis(1), () -> {
             spy.accept(MemberMessageCodec.decode(bytes));
             member.onMessage(bytes);
         });
@@ -195,7 +195,7 @@ final class LockListingTest {
     void page_ofGreatDocuments_isCutEarly_butNeverBeforeTheFirst() {
         for (String lock : List.of("a", "b", "c", "d")) {
             for (int i = 0; i < 3; i++) {
-                var unused = hold(lock, "id" + i);
+                var _ = hold(lock, "id" + i);
             }
         }
         time.passMillis(100);
@@ -220,7 +220,7 @@ final class LockListingTest {
             if (names && !released[0]) {
                 released[0] = true;
                 LeaseKey key = new LeaseKey(new LockName("b"), new LeaseId("a"));
-                var unused = member.call(
+                var _ = member.call(
                         member.shardOf(key),
                         Duration.ofSeconds(1),
                         from -> new LockCommand.Release(from, key, Optional.empty(), Principal.ANYBODY));

@@ -169,8 +169,8 @@ final class LockReadsTest {
     void get_besideAContextThatIsBlocked_isServed() {
         hold(LOCK, LARGE_HOLDERS, "ann");
         hold(SMALL, 50, "ann");
-        var unusedLarge = get(LOCK, 10, "blocked");
-        var unusedSmall = get(SMALL, 10, "blocked");
+        var _ = get(LOCK, 10, "blocked");
+        var _ = get(SMALL, 10, "blocked");
         LockReads.Reader other = new LockReads.Reader(
                 "other", "other context", Principal.ANYBODY, json -> Future.succeededFuture(json.get()));
 
@@ -183,7 +183,7 @@ final class LockReadsTest {
     @Test
     void get_ofALockThatIsKnownToBeLarge_sendsNothingBeforeItsTurn() {
         hold(LOCK, LARGE_HOLDERS, "ann");
-        var unused = get(LOCK, 5, "crowd");
+        var _ = get(LOCK, 5, "crowd");
         long before = sent(LockCommand.Get.class);
 
         assertThat(get(LOCK, 100, "crowd")).noneMatch(Future::isComplete);
@@ -207,7 +207,7 @@ final class LockReadsTest {
     void get_ofASmallLock_passesLargeReadsOfItsOwnConnection() {
         hold(LOCK, LARGE_HOLDERS, "ann");
         hold(SMALL, 5, "ann");
-        var unused = get(LOCK, 500, "crowd");
+        var _ = get(LOCK, 500, "crowd");
         Future<JsonObject> small = get(SMALL, 1, "crowd").get(0);
         buildOneRound();
 

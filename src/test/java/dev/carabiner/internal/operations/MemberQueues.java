@@ -47,7 +47,7 @@ public final class MemberQueues {
             LockOperations operations = new LockOperations(cluster.member("m2"), cluster.ringOf("m2"));
             SessionLeases session = new SessionLeases(cluster.member("m2"), operations, loss -> {});
             behind(6, arrivals).forEach(request -> {
-                Future<?> unused = offer(request, session, operations);
+                var _ = offer(request, session, operations);
             });
             cluster.time.passMillis(500);
             return cluster.sent.stream()

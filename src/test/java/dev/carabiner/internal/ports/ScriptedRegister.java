@@ -172,7 +172,7 @@ public final class ScriptedRegister implements Register {
                     set(was, then);
                 }
                 case LATE -> {
-                    Timers.Timer unused = time.after(Duration.ofSeconds(2), () -> set(was, then));
+                    Timers.Timer _ = time.after(Duration.ofSeconds(2), () -> set(was, then));
                     promise.fail("the register failed");
                 }
             }
@@ -186,7 +186,7 @@ public final class ScriptedRegister implements Register {
     }
 
     private void soon(Runnable action) {
-        Timers.Timer unused = time.after(delay, action);
+        var _ = time.after(delay, action);
     }
 
     @CanIgnoreReturnValue

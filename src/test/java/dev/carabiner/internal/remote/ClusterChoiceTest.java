@@ -59,7 +59,7 @@ final class ClusterChoiceTest {
 
     private Future<Void> later() {
         Promise<Void> due = Promise.promise();
-        var unused = time.after(Duration.ofMillis(1 + random.nextInt(20)), due::complete);
+        var _ = time.after(Duration.ofMillis(1 + random.nextInt(20)), due::complete);
         return due.future().compose(now -> hazelcastAnswers);
     }
 

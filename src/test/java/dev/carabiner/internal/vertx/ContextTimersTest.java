@@ -28,7 +28,7 @@ class ContextTimersTest {
             timers.after(Duration.ZERO, () -> ran.fail("cancelled")).cancel();
             timers.after(Duration.ofMillis(1), () -> ran.fail("cancelled")).cancel();
             Timers.Timer unusedForEver = timers.after(Duration.ofMillis(Long.MAX_VALUE), () -> ran.fail("early"));
-            Timers.Timer unused = timers.after(delay, () -> ran.complete(Vertx.currentContext()));
+            Timers.Timer _ = timers.after(delay, () -> ran.complete(Vertx.currentContext()));
         });
 
         assertThat(ran.future().await(30, TimeUnit.SECONDS)).isSameAs(context);
@@ -55,7 +55,7 @@ class ContextTimersTest {
                     throw new IllegalStateException("expected");
                 }));
             }
-            Timers.Timer unused = timers.after(delay, () -> last.complete(Vertx.currentContext()));
+            Timers.Timer _ = timers.after(delay, () -> last.complete(Vertx.currentContext()));
         });
 
         assertThat(last.future().await(30, TimeUnit.SECONDS)).isSameAs(context);

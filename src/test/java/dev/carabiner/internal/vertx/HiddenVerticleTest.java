@@ -42,7 +42,7 @@ final class HiddenVerticleTest {
     @Test
     void close_ofVertx_stopsItAfterTheHooksAndBeforeItsConsumers() {
         started.complete();
-        var unused = await(HiddenVerticle.deploy(vertx, verticle));
+        var _ = await(HiddenVerticle.deploy(vertx, verticle));
         assertThat(vertx.deploymentIDs()).isEmpty();
         Contexts.onClose(
                 vertx,

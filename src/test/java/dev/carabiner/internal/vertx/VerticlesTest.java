@@ -64,7 +64,7 @@ final class VerticlesTest {
 
     @Test
     void undeployAll_withAGrandchildThatFailsToStop_stopsItsAncestors() {
-        var unused = await(parent(
+        var _ = await(parent(
                 "top",
                 () -> parent(
                         "middle", () -> deploy("leaf", Future::succeededFuture, () -> Future.failedFuture("no")))));
@@ -102,7 +102,7 @@ final class VerticlesTest {
                     stopping.complete();
                     return vertx.timer(600);
                 })));
-        var unused = vertx.undeploy(id);
+        var _ = vertx.undeploy(id);
         await(stopping.future());
 
         int frames = await(CallerPromise.call(
@@ -118,7 +118,7 @@ final class VerticlesTest {
     void undeployAll_alsoStopsAVerticleThatStartsMeanwhile() {
         Promise<Void> started = Promise.promise();
         Future<String> late = deploy("late", started::future, Future::succeededFuture);
-        var unused = await(deploy("first", Future::succeededFuture, () -> {
+        var _ = await(deploy("first", Future::succeededFuture, () -> {
             started.complete();
             return late;
         }));

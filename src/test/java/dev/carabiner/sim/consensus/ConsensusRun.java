@@ -22,7 +22,7 @@ public enum ConsensusRun implements LongFunction<String> {
     private List<String> violations(long seed) {
         return switch (this) {
             case GROUPS -> {
-                ConsensusSimulation.Tally unused = new ConsensusSimulation(seed).run();
+                var _ = new ConsensusSimulation(seed).run();
                 yield new GroupSimulation(seed).run().violations();
             }
             case FORMING -> {

@@ -292,7 +292,7 @@ final class ConsensusSimulation {
             this.id = id;
             this.place = place;
             this.context = scheduler.context(id);
-            var unused = engine.join(id, context);
+            var _ = engine.join(id, context);
             this.consensus = new Consensus(
                     id,
                     this,
@@ -420,7 +420,7 @@ final class ConsensusSimulation {
         }
         String first = random.nextBoolean() ? "" : voters.get(random.nextInt(voters.size()));
         leader.get().context.run(() -> {
-            var unused = leader.get().consensus.seal(voters, first);
+            var _ = leader.get().consensus.seal(voters, first);
         });
     }
 

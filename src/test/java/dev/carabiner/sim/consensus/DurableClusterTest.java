@@ -135,7 +135,7 @@ class DurableClusterTest {
         List<String> voters = leader.consensus().generation().orElseThrow().voters();
         hosts.cutPower(named);
         leader.context.run(() -> {
-            var unused = leader.consensus().seal(voters, first);
+            var _ = leader.consensus().seal(voters, first);
         });
         scheduler.runFor(Duration.ofSeconds(1));
         servesWithin(hosts, others(hosts, named), Duration.ofSeconds(1));
@@ -193,7 +193,7 @@ class DurableClusterTest {
 
         Generation sealed = first.consensus().generation().orElseThrow();
         first.context.run(() -> {
-            var unused = first.consensus().seal(sealed.voters(), first.voter);
+            var _ = first.consensus().seal(sealed.voters(), first.voter);
         });
         scheduler.runFor(Duration.ofSeconds(7));
 

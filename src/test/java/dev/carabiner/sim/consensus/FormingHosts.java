@@ -91,7 +91,7 @@ final class FormingHosts implements ConsensusListener {
         SimHost member = new SimHost(addresses, context, SimHost.name(host), settings, directory);
         members.put(host, member);
         context.run(() -> {
-            var unused = member.start(new ConsensusEnvironment(context, context, random, LogLimits.DEFAULT, this));
+            var _ = member.start(new ConsensusEnvironment(context, context, random, LogLimits.DEFAULT, this));
         });
         return member;
     }
@@ -101,13 +101,13 @@ final class FormingHosts implements ConsensusListener {
         Hello.Formats formats = new Hello.Formats(Format.OLDEST - 1, Format.OLDEST - 1);
         Hello hello = new Hello(
                 formats, settings.options().cluster().name(), SimHost.name(host), id(host), 0, Map.of(), Map.of());
-        var unused = new SimMeshAccess(addresses, process(host), hello, settings.options());
+        var _ = new SimMeshAccess(addresses, process(host), hello, settings.options());
     }
 
     private SimContext process(int host) {
         scheduler.note("start " + id(host));
         SimContext context = scheduler.context(id(host));
-        var unused = engine.join(id(host), context);
+        var _ = engine.join(id(host), context);
         contexts.put(host, context);
         return context;
     }

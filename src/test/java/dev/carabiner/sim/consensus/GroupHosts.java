@@ -173,7 +173,7 @@ final class GroupHosts {
         private Member(String process, int host) {
             this.host = host;
             this.context = scheduler.context(process);
-            var unused = engine.join(process, context);
+            var _ = engine.join(process, context);
             SimHost.Settings settings = setup.settings().with("cluster.vote", host < voting);
             Optional<SimDataDirectory> directory = setup.hasOneVoter() && host == 0
                     ? Optional.of(new SimDataDirectory(disk, context, scheduler.random(), new JournalListener() {}))

@@ -260,7 +260,7 @@ final class GroupSimulation {
             network.cutOneWay(leader.process(), behind.process());
             for (int turn = 0; turn < 10; turn++) {
                 leader.context.run(() -> IntStream.range(0, LAG / 10).forEach(read -> {
-                    var unused = leader.consensus().call(new Operation.Read("other"));
+                    var _ = leader.consensus().call(new Operation.Read("other"));
                 }));
                 scheduler.runFor(FAR.most().multipliedBy(3));
             }
@@ -278,7 +278,7 @@ final class GroupSimulation {
                     && survivor.consensus().generation().filter(history::isLast).isPresent()
                     && voters().stream().allMatch(voter -> voter.group().equals(survivor.group()));
             if (sound) {
-                Optional<String> unused = beginAnew(through, survivor.id);
+                var _ = beginAnew(through, survivor.id);
             }
         });
     }
@@ -323,9 +323,9 @@ final class GroupSimulation {
             // The request may be lost with a connection, so the member repeats it.
             for (int again = 0; again < 20 && through.consensus().leader().isEmpty(); again++) {
                 scheduler.runFor(Duration.ofMillis(100));
-                Optional<String> unused = beginAnew(through, survivor);
+                var _ = beginAnew(through, survivor);
             }
-            boolean unused = await("service after --begin-anew", () -> serves(anewNanos));
+            boolean _ = await("service after --begin-anew", () -> serves(anewNanos));
         });
     }
 

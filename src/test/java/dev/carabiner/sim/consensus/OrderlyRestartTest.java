@@ -296,7 +296,7 @@ final class OrderlyRestartTest {
                 .toList();
 
         leader.context.run(() -> {
-            var unused = leader.consensus().seal(voters, spare.voter);
+            var _ = leader.consensus().seal(voters, spare.voter);
         });
 
         assertThat(startAll(hosts).running()).allMatch(one -> one.floor == 0);

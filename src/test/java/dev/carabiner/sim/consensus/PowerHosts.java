@@ -221,7 +221,7 @@ final class PowerHosts {
             byId.put(id, this);
             byVoter.put(voter, this);
             history.opens(this, own.found());
-            var unused = engine.join(id, context);
+            var _ = engine.join(id, context);
         }
 
         private void open() {

@@ -262,7 +262,7 @@ final class PowerSimulation {
             case 2, 3 -> restoreOldCopy(victim.host);
             default -> loseTheMajorityBeside(victim);
         }
-        boolean unused = calmsDown();
+        var _ = calmsDown();
     }
 
     private void delete(Host host) {
@@ -317,7 +317,7 @@ final class PowerSimulation {
     private void servesWithout(Host away) {
         hosts.kill(away);
         long sinceNanos = scheduler.nowNanos();
-        boolean unused = await(
+        boolean _ = await(
                 "service without host " + away.number,
                 () -> hosts.running().stream().allMatch(process -> process.countedNanos >= sinceNanos));
         hosts.start(away);
@@ -335,7 +335,7 @@ final class PowerSimulation {
         others.forEach(host -> host.disk.put(JournalFile.NAME, Optional.empty()));
         others.forEach(hosts::start);
         ambush(random.nextBoolean() ? Moment.LEAVING : Moment.LEADER, List.of(survivor.host));
-        boolean unused = await("a new group with the registers of " + survivor.voter, () -> {
+        boolean _ = await("a new group with the registers of " + survivor.voter, () -> {
             survivor.host
                     .running()
                     .ifPresent(process -> process.context.enter(() -> {

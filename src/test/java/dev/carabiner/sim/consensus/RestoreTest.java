@@ -35,7 +35,7 @@ final class RestoreTest {
             Incarnation leader = cluster.leader();
             List<String> voters = leader.consensus().generation().orElseThrow().voters();
             leader.context.run(() -> {
-                var unused = leader.consensus().seal(voters, leader.voter);
+                var _ = leader.consensus().seal(voters, leader.voter);
             });
             serve();
         }

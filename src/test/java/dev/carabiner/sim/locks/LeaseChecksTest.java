@@ -244,7 +244,7 @@ class LeaseChecksTest {
     }
 
     private void believe(HeldLease lease) {
-        Hold unused = history.hold(
+        var _ = history.hold(
                 "client",
                 lease.request(),
                 lease.token().value(),

@@ -145,8 +145,7 @@ class WaitChecksTest {
         queue(PASSED, Optional.empty(), MIDDLE);
         script.pass(Duration.ofSeconds(1));
         if (reclaimParts > 0) {
-            AttemptId unused =
-                    script.send(by -> new LockCommand.Reclaim(by, new MessagePart(0, reclaimParts), List.of()));
+            AttemptId _ = script.send(by -> new LockCommand.Reclaim(by, new MessagePart(0, reclaimParts), List.of()));
         }
         script.commit(PASSING);
 
@@ -171,7 +170,7 @@ class WaitChecksTest {
         script.commit(PASSING);
         for (int second = 0; second < 11; second++) {
             if (second < attempts) {
-                AttemptId unused = script.send(by -> new LockCommand.Withdraw(by, INVOCATION.number(), OLDER.key()));
+                AttemptId _ = script.send(by -> new LockCommand.Withdraw(by, INVOCATION.number(), OLDER.key()));
             }
             script.pass(Duration.ofSeconds(1));
         }
@@ -195,7 +194,7 @@ class WaitChecksTest {
     @Test
     void cancel_ofATryUnderTheIdOfAWithdrawnWait_needsNoPush() {
         queue(PASSED, Optional.empty(), MIDDLE);
-        AttemptId unused = script.send(by -> new LockCommand.Withdraw(by, INVOCATION.number(), PASSED.key()));
+        AttemptId _ = script.send(by -> new LockCommand.Withdraw(by, INVOCATION.number(), PASSED.key()));
         cancel();
 
         assertThat(new CancelCheck().violation(history)).isEmpty();
@@ -232,7 +231,7 @@ class WaitChecksTest {
 
     private void reclaim(LeaseRequest request, Ticket ticket) {
         LockCommand.Wait wait = new LockCommand.Wait(INVOCATION.number(), request, ticket, 0);
-        AttemptId unused = script.send(by -> new LockCommand.Reclaim(by, MessagePart.WHOLE, List.of(wait)));
+        AttemptId _ = script.send(by -> new LockCommand.Reclaim(by, MessagePart.WHOLE, List.of(wait)));
     }
 
     private void cancel() {

@@ -123,7 +123,7 @@ final class JournalMutants {
                     edit(
                             CONSENSUS,
                             "Generation first = Generation.continuing(",
-                            "boolean unused = storage.save(generations); Generation first = Generation.continuing(")),
+                            "var _ = storage.save(generations); Generation first = Generation.continuing(")),
             Mutant.of(
                     "settings are not compared",
                     "Locks would be looked for in other shards.",

@@ -59,7 +59,7 @@ class DistanceSimulationTest {
             cluster.pass(ofSeconds(2));
             hosts.get((first + place) % 2).acquire("hot", lease -> {
                 order.add(place);
-                var unused = lease.release();
+                var _ = lease.release();
             });
         }
         cluster.pass(ofSeconds(2));
@@ -70,7 +70,7 @@ class DistanceSimulationTest {
             cluster.leader().terminate();
         }
         hosts.get(first).member.context().runAfter(ofSeconds(2), () -> {
-            var unused = held.get(0).release();
+            var _ = held.get(0).release();
         });
         cluster.pass(ofSeconds(30));
 

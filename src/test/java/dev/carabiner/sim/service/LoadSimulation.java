@@ -319,7 +319,7 @@ final class LoadSimulation {
         passUntil(PHASE_TIMEOUT, condition);
         if (!condition.getAsBoolean()) {
             violated("Liveness", what + " is late");
-            Summary unused = judge();
+            var _ = judge();
         }
     }
 

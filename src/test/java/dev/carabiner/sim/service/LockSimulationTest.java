@@ -126,8 +126,7 @@ class LockSimulationTest {
 
     private static List<String> broken(long seed) {
         try (SimulationRun run = new SimulationRun()) {
-            LockSimulation.Summary unused =
-                    run.run(new LockSimulation(seed, SimulationProfile.lostWithClockBack(seed)));
+            var _ = run.run(new LockSimulation(seed, SimulationProfile.lostWithClockBack(seed)));
             return List.of();
         } catch (LockSimulation.Violation violation) {
             return violation.invariants();

@@ -94,7 +94,7 @@ final class RolloutSimulation {
         scheduler.runFor(Duration.ofSeconds(10));
         cluster.check(work.starts == starts, "HealthyKeepsAll", work.starts - starts);
         crashing = false;
-        Worker unused = join();
+        var _ = join();
         await("EvenAgain", Duration.ofSeconds(40), work::isEven);
     }
 
@@ -109,7 +109,7 @@ final class RolloutSimulation {
     private void rest() {
         int participants = 2 + scheduler.random().nextInt(10);
         IntStream.range(1, participants).forEach(each -> {
-            Worker unused = join();
+            var _ = join();
         });
         await("Even", Duration.ofSeconds(5), work::isEven);
         scheduler.runFor(Duration.ofSeconds(2));

@@ -101,7 +101,7 @@ final class SimulationApplication {
     private void deployNext() {
         if (!ending) {
             SimulationVerticle verticle = verticle();
-            Future<Void> unused = verticle.deploy(() -> deploySingletonPerhaps(verticle.caller()));
+            Future<Void> _ = verticle.deploy(() -> deploySingletonPerhaps(verticle.caller()));
             verticle.whileDeployed(Duration.ofSeconds(12), verticle::undeploy);
             verticle.stopping().onSuccess(now -> context.runAfter(Duration.ofSeconds(1), this::deployNext));
         }

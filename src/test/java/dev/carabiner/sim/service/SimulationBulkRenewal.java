@@ -53,8 +53,8 @@ final class SimulationBulkRenewal {
                     Optional.of(released.result().token()));
             RenewAllArgs args =
                     new RenewAllArgs(List.of(renewal, renewal(released.result()), stale), RenewalTimeout.DEFAULT);
-            var unusedRenewal = socket.renewAll(args, Principal.ANYBODY, lock -> Optional.empty());
-            var unusedRelease = node.release(
+            var _ = socket.renewAll(args, Principal.ANYBODY, lock -> Optional.empty());
+            var _ = node.release(
                     socket, call(Call.Kind.RELEASE, released.result().request().key()));
         });
     }

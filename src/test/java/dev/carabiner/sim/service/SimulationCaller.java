@@ -185,7 +185,7 @@ final class SimulationCaller {
                     if (isGone() || application.vertxClosed().isComplete()) {
                         done.complete();
                     } else {
-                        Work unused = begin(demand, LockTokens.of(held), lock, done);
+                        var _ = begin(demand, LockTokens.of(held), lock, done);
                         application.vertxClosed().onSuccess(done::tryComplete);
                     }
                     done.future().onSuccess(ended -> held.release()).onComplete(over);

@@ -286,7 +286,7 @@ final class SimulationClient {
     /** Runs a task later on this client's clock, unless the client has ended by then. */
     void after(Duration delay, Runnable task) {
         int now = life;
-        var unused = context.after(delay, () -> {
+        var _ = context.after(delay, () -> {
             if (life == now) {
                 task.run();
             }

@@ -140,7 +140,7 @@ final class SimulationLink implements LockLink {
             Future<RenewedAll> answer = link.renewAll(grants, timeout);
             for (int i = 0; i < calls.size(); i++) {
                 Call call = calls.get(i);
-                Future<Outcome> unused = node.track(
+                Future<Outcome> _ = node.track(
                         call, extraMillis(timeout), ttlOf(answer, i).map(ttl -> Outcome.renewed(call.token, ttl)));
             }
             return answer;
@@ -218,7 +218,7 @@ final class SimulationLink implements LockLink {
         return route.send(call, waitMillis, (node, link) -> {
                     call.arrivedNanos = history.now();
                     Future<T> answer = node.ifKnown(call, () -> operation.apply(link));
-                    Future<Outcome> unused = node.track(call, waitMillis, answer.map(outcome));
+                    var _ = node.track(call, waitMillis, answer.map(outcome));
                     return answer;
                 })
                 .onComplete((result, failure) -> heard(call, failure));

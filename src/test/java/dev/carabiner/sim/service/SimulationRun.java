@@ -78,7 +78,7 @@ public final class SimulationRun implements LongFunction<String>, AutoCloseable,
             return "";
         }
         try {
-            LockSimulation.Summary unused = run(new LockSimulation(seed));
+            var _ = run(new LockSimulation(seed));
             return "";
         } catch (LockSimulation.Violation violation) {
             return String.valueOf(violation.getMessage());

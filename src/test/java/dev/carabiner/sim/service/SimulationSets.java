@@ -108,7 +108,7 @@ final class SimulationSets {
         for (String name : demand.names) {
             Lease lease = set.get(name);
             Work work = application.work(demand, name, lease.token(), done.future());
-            Future<Lease.Loss> unused = caller.listen(work, lease);
+            var _ = caller.listen(work, lease);
             caller.downgradePerhaps(demand, work, lease);
         }
         set.lost().onSuccess(how -> demand.toldNanos = application.now());

@@ -127,7 +127,7 @@ final class SimulationShutdown implements GracefulShutdown.Steps {
             if (limit.toMillis() % 200 == 0) {
                 locks.broadcastRingVersion();
             }
-            var unused = member.context().after(pause, () -> whenIdle(limit.minus(pause), next));
+            var _ = member.context().after(pause, () -> whenIdle(limit.minus(pause), next));
         }
     }
 
@@ -137,7 +137,7 @@ final class SimulationShutdown implements GracefulShutdown.Steps {
             next.run();
         } else {
             Duration pause = Duration.ofMillis(10);
-            var unused = member.context().after(pause, () -> whenEmpty(limit.minus(pause), next));
+            var _ = member.context().after(pause, () -> whenEmpty(limit.minus(pause), next));
         }
     }
 }

@@ -42,7 +42,7 @@ final class SimulationSingleton implements Deployer {
 
     void close() {
         ending();
-        Future<Void> unused = deployment.close();
+        var _ = deployment.close();
     }
 
     @Override
@@ -62,7 +62,7 @@ final class SimulationSingleton implements Deployer {
                     var work = application.work(
                             demand, leadership.lease().lock(), leadership.term(), instance.undeployed());
                     instance.started().onComplete(started -> work.startedNanos = application.now());
-                    var unused = instance.caller().listen(work, leadership.lease());
+                    var _ = instance.caller().listen(work, leadership.lease());
                 })
                 .map(instance.id());
     }

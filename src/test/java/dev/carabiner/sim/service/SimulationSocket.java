@@ -109,7 +109,7 @@ final class SimulationSocket implements SimulationLink.Route {
 
         private void ping() {
             boolean silent = node.context().isKilled();
-            var unused = context.after(SILENCE_TIMEOUT, () -> {
+            var _ = context.after(SILENCE_TIMEOUT, () -> {
                 if (connection.filter(this::equals).isPresent()) {
                     if (silent) {
                         disconnect();

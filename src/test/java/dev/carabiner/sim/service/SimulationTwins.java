@@ -64,6 +64,6 @@ final class SimulationTwins {
         Call call = cluster.history().call(ShortWaitCheck.CALLER, Call.Kind.ACQUIRE, key, node.id());
         call.request = Optional.of(request);
         call.millis = waitMillis;
-        var unused = node.acquire(call, node.ask(socket, request, waitMillis, false), waitMillis);
+        var _ = node.acquire(call, node.ask(socket, request, waitMillis, false), waitMillis);
     }
 }

@@ -98,7 +98,7 @@ final class SimulationVerticle {
                 ? caller.busy(Duration.ofSeconds(40))
                 : application.oneIn(3) ? caller.awaitWork() : caller.busy(caller.anyLength());
         stop.onComplete(over -> {
-            Future<Void> unused = end();
+            var _ = end();
         });
     }
 

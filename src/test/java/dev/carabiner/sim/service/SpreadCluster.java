@@ -175,7 +175,7 @@ final class SpreadCluster {
         scheduler.note("break " + lock);
         Host host = any();
         host.context().run(() -> {
-            var unused = new LockOperations(host.service(), host.member().membership())
+            var _ = new LockOperations(host.service(), host.member().membership())
                     .breakLeases(new BreakArgs(new LockName(lock), Optional.empty(), List.of(), "simulated"));
         });
     }

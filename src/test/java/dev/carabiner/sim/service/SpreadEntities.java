@@ -98,7 +98,7 @@ final class SpreadEntities {
 
     void close(Host host) {
         host.loop().run(() -> {
-            var unused = Objects.requireNonNull(joined.get(host)).close();
+            var _ = Objects.requireNonNull(joined.get(host)).close();
         });
     }
 
@@ -162,7 +162,7 @@ final class SpreadEntities {
         int key = cluster.scheduler.random().nextInt(habits.keys());
         for (int left = messages; left > 0; left--) {
             host.loop().within(Duration.ofMillis(20), () -> {
-                var unused = send(new Sent(host, false, key, Optional.empty(), habits.levels() - 1));
+                var _ = send(new Sent(host, false, key, Optional.empty(), habits.levels() - 1));
             });
         }
     }

@@ -57,7 +57,7 @@ class SpreadSimulationTest {
 
     private static void check(long seed) {
         try (SimulationRun run = new SimulationRun()) {
-            String unused = run.watch(() -> runSeed(seed));
+            String _ = run.watch(() -> runSeed(seed));
         }
     }
 }

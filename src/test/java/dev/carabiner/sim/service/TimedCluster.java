@@ -129,7 +129,7 @@ final class TimedCluster {
             SimRegister ballast = new SimRegister(scheduler, members.network(), "ballast/" + shard);
             ballast.keptBy(group);
             writer.context().run(() -> {
-                var unused = ballast.port(writer.id(), writer.context()).compareAndSet(null, value);
+                var _ = ballast.port(writer.id(), writer.context()).compareAndSet(null, value);
             });
         }
     }

@@ -69,7 +69,7 @@ public final class FileText {
     private int byteOffset(int index) {
         ByteBuffer read = ByteBuffer.wrap(bytes);
         // The decoder stops when it has filled the buffer.
-        var unused = charset.newDecoder()
+        var _ = charset.newDecoder()
                 .onMalformedInput(CodingErrorAction.REPLACE)
                 .decode(read, CharBuffer.allocate(markLength + index), true);
         return read.position();

@@ -73,7 +73,7 @@ public final class OwnJson {
 
     private static boolean hasJackson() {
         try {
-            Class<?> unused = JsonFactory.class;
+            var _ = JsonFactory.class;
             return true;
         } catch (NoClassDefFoundError missing) {
             return false;

@@ -75,7 +75,7 @@ public final class HandlerCalls {
         return call == null
                 ? task
                 : () -> {
-                    boolean unused = call.run(() -> {
+                    boolean _ = call.run(() -> {
                         task.run();
                         return true;
                     });

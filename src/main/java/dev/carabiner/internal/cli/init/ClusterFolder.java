@@ -328,7 +328,7 @@ public final class ClusterFolder {
             return;
         }
         try {
-            var unused = TokenFile.subjects(Files.readAllBytes(file));
+            var _ = TokenFile.subjects(Files.readAllBytes(file));
         } catch (IllegalArgumentException unusable) {
             throw new IllegalArgumentException(file + ": " + unusable.getMessage(), unusable);
         }

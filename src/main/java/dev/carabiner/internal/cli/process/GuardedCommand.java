@@ -65,7 +65,7 @@ public final class GuardedCommand {
         // Request each future now. One that is first requested after the loss completes a moment
         // later, and isRunningOut would then cut the grace short.
         leases.forEach(lease -> {
-            var unused = lease.lost();
+            var _ = lease.lost();
         });
     }
 
@@ -181,7 +181,7 @@ public final class GuardedCommand {
     private void end() throws InterruptedException {
         long asked = System.nanoTime();
         tree.running().forEach(ProcessHandle::destroy);
-        boolean unused = signals.resume();
+        var _ = signals.resume();
         signals.endGrace();
         while (!tree.running().isEmpty() && !isTimeUp(asked)) {
             Thread.sleep(POLL_INTERVAL_MILLIS); // Polls, because not all of these processes are children of this one.

@@ -42,7 +42,7 @@ final class SignalRelay {
      * started, because until then they shall have their usual effect on this process.
      */
     void listen() {
-        boolean unused = order(shell -> shell.watch(command));
+        boolean _ = order(shell -> shell.watch(command));
         Signals.listenToOthers(this::notify, this::suspend);
     }
 
@@ -68,9 +68,9 @@ final class SignalRelay {
 
     private void notify(String name) {
         if (name.equals("CONT")) {
-            boolean unused = mayRun.getAsBoolean() && resume();
+            var _ = mayRun.getAsBoolean() && resume();
         } else if (!Signals.isFromTerminal(name)) {
-            boolean unused = send(name, Set.of(command));
+            var _ = send(name, Set.of(command));
         }
     }
 
@@ -80,10 +80,10 @@ final class SignalRelay {
      * process suspends itself only if the command has stopped within a second.
      */
     private void suspend(String name) {
-        boolean unused = Signals.isFromTerminal(name) || send("STOP", tree.running());
+        var _ = Signals.isFromTerminal(name) || send("STOP", tree.running());
         try {
             if (isSuspendedSoon()) {
-                boolean unusedToo = send("STOP", Set.of(ProcessHandle.current()));
+                var _ = send("STOP", Set.of(ProcessHandle.current()));
             }
         } catch (InterruptedException ending) {
             Thread.currentThread().interrupt();
@@ -113,12 +113,12 @@ final class SignalRelay {
 
     /** From now on, if this process dies, the command is killed at once. */
     void endGrace() {
-        boolean unused = order(OrphanGuard::endGrace);
+        boolean _ = order(OrphanGuard::endGrace);
     }
 
     /** Must be called when the command has ended. Signals then have no effect. */
     void close() {
-        boolean unused = order(OrphanGuard::close);
+        boolean _ = order(OrphanGuard::close);
     }
 
     private boolean order(Order order) {

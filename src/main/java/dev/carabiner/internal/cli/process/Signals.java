@@ -124,6 +124,7 @@ public final class Signals {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private static void handle(String name, Consumer<String> listener) throws ReflectiveOperationException {
         Class<?> handler = Class.forName("sun.misc.SignalHandler");
         Object signalHandler = Proxy.newProxyInstance(

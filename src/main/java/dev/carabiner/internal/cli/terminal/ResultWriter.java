@@ -44,7 +44,7 @@ public final class ResultWriter extends PrintWriter {
 
     /** Tells the listener of the first write that fails, on the thread that writes. */
     public void onFailure(Consumer<IOException> listener) {
-        CompletableFuture<Void> unused = sink.failure.thenAccept(listener);
+        var _ = sink.failure.thenAccept(listener);
     }
 
     /**
@@ -117,7 +117,7 @@ public final class ResultWriter extends PrintWriter {
         }
 
         private void failed(IOException reason) {
-            boolean unused = failure.complete(reason);
+            var _ = failure.complete(reason);
         }
     }
 }

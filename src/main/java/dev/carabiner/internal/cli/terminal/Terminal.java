@@ -32,6 +32,7 @@ public record Terminal(ResultWriter out, PrintWriter err, Map<String, String> en
                 isWatched() && wantsColours(System.getenv()));
     }
 
+    @SuppressWarnings("SystemConsoleNull") // It is null without a terminal.
     private static boolean isWatched() {
         Console console = System.console();
         return console != null && console.isTerminal();

@@ -85,11 +85,11 @@ public final class LeaderDuties {
                 .filter(voters -> livenessCheck.isComplete(reachableOthers(voters), nowNanos))
                 .ifPresent(voters -> {
                     String preferredLeader = leaderChanges.preferredLeader(seat, voters);
-                    var unused = operations.once(absent.seal(present, seat.registers(), voters, preferredLeader));
+                    var _ = operations.once(absent.seal(present, seat.registers(), voters, preferredLeader));
                 });
         if (quiet.shouldCompact(seat.logBytes(), seat.registers()::bytes, nowNanos)
                 && present.members().allMatch(this::isReachable)) {
-            var unused = operations.once(new Operation.Seal(present.voters(), self));
+            var _ = operations.once(new Operation.Seal(present.voters(), self));
         }
         if (nowNanos - cleanedNanos >= SESSION_CLEANUP_INTERVAL.toNanos()) {
             cleanedNanos = nowNanos;
@@ -143,7 +143,7 @@ public final class LeaderDuties {
                 .filter(member -> !others.liveness().isKnown(member))
                 .filter(member -> counting.size() > SESSIONS_LIMIT || others.hasEnded(member))
                 .forEach(member -> {
-                    var unused = operations.once(new Operation.Forget(member));
+                    var _ = operations.once(new Operation.Forget(member));
                 });
     }
 }

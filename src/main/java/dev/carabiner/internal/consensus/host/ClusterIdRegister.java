@@ -87,7 +87,7 @@ final class ClusterIdRegister implements ConsensusListener {
     private void check() {
         if (!closed) {
             timers.within(CHECK_INTERVAL, this::check);
-            var unused = generation.get().map(this::read); // After a failure, the next check reads again.
+            var _ = generation.get().map(this::read); // After a failure, the next check reads again.
         }
     }
 

@@ -161,7 +161,7 @@ final class MemberIds {
 
     private void dialIfDue(String directory, Endpoint address) {
         if (dialledNanos.putIfAbsent(directory, ticker.nanoTime()) == null) {
-            var unused = mesh.incarnationAt(address); // If the member is there, the connection stays.
+            var _ = mesh.incarnationAt(address); // If the member is there, the connection stays.
         }
     }
 }

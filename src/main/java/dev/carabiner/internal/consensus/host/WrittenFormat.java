@@ -70,7 +70,7 @@ final class WrittenFormat implements ConsensusListener {
         if (common < Format.NEWEST || !hasLeader) {
             sinceNanos = now;
         } else if (now - readNanos >= READ_INTERVAL.toNanos()) {
-            Future<?> unused = read();
+            var _ = read();
         }
     }
 

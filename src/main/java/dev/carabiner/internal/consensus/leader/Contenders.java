@@ -132,17 +132,17 @@ public final class Contenders {
 
     /** Handles a packet about health or distance. Returns false for any other. */
     public boolean receive(String from, Packet packet) {
-        if (packet instanceof Packet.DiskLag lag) {
-            slowVoters.onReport(from, lag, ticker.nanoTime());
-        } else if (packet instanceof Packet.Lag lag) {
-            slowVoters.onReport(from, lag, ticker.nanoTime());
-        } else if (packet instanceof Packet.Probe probe) {
-            own.ifPresent(vitals -> sender.send(from, new Packet.ProbeReply(probe.sentNanos(), vitals)));
-        } else if (packet instanceof Packet.ProbeReply reply) {
-            // The reply to an earlier process of this directory may seem to come from the future.
-            trips.onReply(from, age().minusNanos(reply.sentNanos()).abs(), reply.vitals(), health.stall());
-        } else {
-            return false;
+        switch (packet) {
+            case Packet.DiskLag lag -> slowVoters.onReport(from, lag, ticker.nanoTime());
+            case Packet.Lag lag -> slowVoters.onReport(from, lag, ticker.nanoTime());
+            case Packet.Probe probe ->
+                own.ifPresent(vitals -> sender.send(from, new Packet.ProbeReply(probe.sentNanos(), vitals)));
+            case Packet.ProbeReply reply ->
+                // The reply to an earlier process of this directory may seem to come from the future.
+                trips.onReply(from, age().minusNanos(reply.sentNanos()).abs(), reply.vitals(), health.stall());
+            default -> {
+                return false;
+            }
         }
         return true;
     }

@@ -103,7 +103,7 @@ public final class LeaderChanges {
     }
 
     private void handOver(Seat leading, String successor) {
-        var unused = operations.once(new Operation.Seal(leading.generation().voters(), successor));
+        var _ = operations.once(new Operation.Seal(leading.generation().voters(), successor));
     }
 
     private Occasion.HandoverCost handoverCost(Seat leading) {

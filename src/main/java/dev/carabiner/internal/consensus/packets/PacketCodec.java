@@ -50,77 +50,74 @@ public final class PacketCodec {
 
     public static Buffer encode(Packet packet, int format) {
         BinaryWriter out = BinaryWriter.marked(format, 128);
-        if (packet instanceof Packet.Raft raft) {
-            out.tag(RAFT).text(raft.group()).number(raft.generation());
-            RaftMessages.write(out, raft.message());
-        } else if (packet instanceof Packet.NoLeader noLeader) {
-            out.tag(NO_LEADER).text(noLeader.group()).number(noLeader.generation());
-        } else if (packet instanceof Packet.Announcement announcement) {
-            write(out.tag(ANNOUNCEMENT), announcement);
-        } else if (packet instanceof Packet.StateRequest request) {
-            out.tag(STATE_REQUEST).text(request.group()).number(request.generation());
-        } else if (packet instanceof Packet.Start start) {
-            write(out.tag(START), start);
-        } else if (packet instanceof Packet.Piece piece) {
-            write(out.tag(PIECE), piece.part());
-            out.number(piece.index()).optional(piece.digest(), BinaryWriter::number);
-        } else if (packet instanceof Packet.PieceRequest request) {
-            write(out.tag(PIECE_REQUEST), request.generation());
-            out.number(request.index());
-        } else if (packet instanceof Packet.Call call) {
-            out.tag(CALL).number(call.id()).text(call.group()).number(call.generation());
-            OperationCodec.write(out, call.operation());
-        } else if (packet instanceof Packet.Reply reply) {
-            write(out.tag(REPLY).number(reply.id()), reply.result());
-        } else if (packet instanceof Packet.Ping ping) {
-            out.tag(PING).number(ping.number());
-        } else if (packet instanceof Packet.Pong pong) {
-            out.tag(PONG).number(pong.number());
-        } else if (packet instanceof Packet.DiskLag lag) {
-            out.tag(DISK_LAG).number(lag.millis());
-        } else if (packet instanceof Packet.Lag lag) {
-            out.tag(LAG)
-                    .number(lag.disk().toNanos())
-                    .number(lag.processor().toNanos())
-                    .flag(lag.recovered());
-        } else if (packet instanceof Packet.Probe probe) {
-            out.tag(PROBE).number(probe.sentNanos());
-        } else if (packet instanceof Packet.ProbeReply reply) {
-            reply.vitals().write(out.tag(PROBE_REPLY).number(reply.sentNanos()));
-        } else {
-            writeForming(out, packet);
+        switch (packet) {
+            case Packet.Raft raft -> {
+                out.tag(RAFT).text(raft.group()).number(raft.generation());
+                RaftMessages.write(out, raft.message());
+            }
+            case Packet.NoLeader noLeader ->
+                out.tag(NO_LEADER).text(noLeader.group()).number(noLeader.generation());
+            case Packet.Announcement announcement -> write(out.tag(ANNOUNCEMENT), announcement);
+            case Packet.StateRequest request ->
+                out.tag(STATE_REQUEST).text(request.group()).number(request.generation());
+            case Packet.Start start -> write(out.tag(START), start);
+            case Packet.Piece piece -> {
+                write(out.tag(PIECE), piece.part());
+                out.number(piece.index()).optional(piece.digest(), BinaryWriter::number);
+            }
+            case Packet.PieceRequest request -> {
+                write(out.tag(PIECE_REQUEST), request.generation());
+                out.number(request.index());
+            }
+            case Packet.Call call -> {
+                out.tag(CALL).number(call.id()).text(call.group()).number(call.generation());
+                OperationCodec.write(out, call.operation());
+            }
+            case Packet.Reply reply -> write(out.tag(REPLY).number(reply.id()), reply.result());
+            case Packet.Ping ping -> out.tag(PING).number(ping.number());
+            case Packet.Pong pong -> out.tag(PONG).number(pong.number());
+            case Packet.DiskLag lag -> out.tag(DISK_LAG).number(lag.millis());
+            case Packet.Lag lag ->
+                out.tag(LAG)
+                        .number(lag.disk().toNanos())
+                        .number(lag.processor().toNanos())
+                        .flag(lag.recovered());
+            case Packet.Probe probe -> out.tag(PROBE).number(probe.sentNanos());
+            case Packet.ProbeReply reply ->
+                reply.vitals().write(out.tag(PROBE_REPLY).number(reply.sentNanos()));
+            default -> writeForming(out, packet);
         }
         return out.toBuffer();
     }
 
     private static void writeForming(BinaryWriter out, Packet packet) {
-        if (packet instanceof Packet.Fresh fresh) {
-            out.tag(FRESH).flag(fresh.mayForm()).number(fresh.founderCount()).list(fresh.others(), BinaryWriter::text);
-            out.text(fresh.lastLeftGroup()).number(fresh.reached());
-        } else if (packet instanceof Packet.Promise promise) {
-            out.tag(PROMISE).number(promise.number());
-        } else if (packet instanceof Packet.PromiseRecalled recall) {
-            out.tag(PROMISE_RECALLED).number(recall.number());
-        } else if (packet instanceof Packet.PromiseReturned returned) {
-            out.tag(PROMISE_RETURNED).number(returned.number());
-        } else if (packet instanceof Packet.Proposal proposal) {
-            out.tag(PROPOSAL).number(proposal.number()).text(proposal.group());
-        } else if (packet instanceof Packet.ProposalAccepted accepted) {
-            out.tag(PROPOSAL_ACCEPTED).text(accepted.group());
-        } else if (packet instanceof Packet.BeginAnew anew) {
-            out.tag(BEGIN_ANEW).text(anew.group());
-        } else if (packet instanceof Packet.Left left) {
-            out.tag(LEFT).text(left.group()).number(left.reached()).flag(left.served());
-        } else if (packet instanceof Packet.QuorumLost lost) {
-            out.tag(QUORUM_LOST).text(lost.group()).number(lost.generation());
-            out.number(lost.lastTerm()).number(lost.lastIndex());
-        } else if (packet instanceof Packet.Restarted) {
-            out.tag(RESTARTED);
-        } else if (packet instanceof Packet.LogEnd end) {
-            out.tag(LOG_END).text(end.group()).number(end.generation());
-            out.number(end.term()).number(end.lastTerm()).number(end.lastIndex());
-        } else {
-            throw new IllegalArgumentException("packet: " + packet + " (expected: one that has a kind)");
+        switch (packet) {
+            case Packet.Fresh fresh -> {
+                out.tag(FRESH)
+                        .flag(fresh.mayForm())
+                        .number(fresh.founderCount())
+                        .list(fresh.others(), BinaryWriter::text);
+                out.text(fresh.lastLeftGroup()).number(fresh.reached());
+            }
+            case Packet.Promise promise -> out.tag(PROMISE).number(promise.number());
+            case Packet.PromiseRecalled recall -> out.tag(PROMISE_RECALLED).number(recall.number());
+            case Packet.PromiseReturned returned -> out.tag(PROMISE_RETURNED).number(returned.number());
+            case Packet.Proposal proposal ->
+                out.tag(PROPOSAL).number(proposal.number()).text(proposal.group());
+            case Packet.ProposalAccepted accepted -> out.tag(PROPOSAL_ACCEPTED).text(accepted.group());
+            case Packet.BeginAnew anew -> out.tag(BEGIN_ANEW).text(anew.group());
+            case Packet.Left left ->
+                out.tag(LEFT).text(left.group()).number(left.reached()).flag(left.served());
+            case Packet.QuorumLost lost -> {
+                out.tag(QUORUM_LOST).text(lost.group()).number(lost.generation());
+                out.number(lost.lastTerm()).number(lost.lastIndex());
+            }
+            case Packet.Restarted _ -> out.tag(RESTARTED);
+            case Packet.LogEnd end -> {
+                out.tag(LOG_END).text(end.group()).number(end.generation());
+                out.number(end.term()).number(end.lastTerm()).number(end.lastIndex());
+            }
+            default -> throw new IllegalArgumentException("packet: " + packet + " (expected: one that has a kind)");
         }
     }
 

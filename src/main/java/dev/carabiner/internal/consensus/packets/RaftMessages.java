@@ -43,38 +43,43 @@ public final class RaftMessages {
     private RaftMessages() {}
 
     static void write(BinaryWriter out, RaftMessage message) {
-        if (message instanceof AppendEntriesRequest append) {
-            out.tag(APPEND).number(append.getTerm());
-            out.number(append.getPreviousLogTerm()).number(append.getPreviousLogIndex());
-            out.number(append.getCommitIndex()).number(append.getFlowControlSequenceNumber());
-            int bytes = 0;
-            for (LogEntry entry : append.getLogEntries()) {
-                bytes += RaftLogEntry.bytes(entry);
+        switch (message) {
+            case AppendEntriesRequest append -> {
+                out.tag(APPEND).number(append.getTerm());
+                out.number(append.getPreviousLogTerm()).number(append.getPreviousLogIndex());
+                out.number(append.getCommitIndex()).number(append.getFlowControlSequenceNumber());
+                int bytes = 0;
+                for (LogEntry entry : append.getLogEntries()) {
+                    bytes += RaftLogEntry.bytes(entry);
+                }
+                out.reserve(bytes);
+                out.list(append.getLogEntries(), (to, entry) -> {
+                    to.number(entry.getTerm());
+                    OperationCodec.write(to, (Operation) entry.getOperation());
+                });
             }
-            out.reserve(bytes);
-            out.list(append.getLogEntries(), (to, entry) -> {
-                to.number(entry.getTerm());
-                OperationCodec.write(to, (Operation) entry.getOperation());
-            });
-        } else if (message instanceof AppendEntriesSuccessResponse appended) {
-            out.tag(APPENDED).number(appended.getTerm());
-            out.number(appended.getLastLogIndex()).number(appended.getFlowControlSequenceNumber());
-        } else if (message instanceof AppendEntriesFailureResponse refused) {
-            out.tag(NOT_APPENDED).number(refused.getTerm());
-            out.number(refused.getExpectedNextIndex()).number(refused.getFlowControlSequenceNumber());
-        } else if (message instanceof PreVoteRequest vote) {
-            out.tag(PRE_VOTE).number(vote.getTerm());
-            out.number(vote.getLastLogTerm()).number(vote.getLastLogIndex());
-        } else if (message instanceof PreVoteResponse voted) {
-            out.tag(PRE_VOTED).number(voted.getTerm()).flag(voted.isGranted());
-        } else if (message instanceof VoteRequest vote) {
-            out.tag(VOTE).number(vote.getTerm());
-            out.number(vote.getLastLogTerm()).number(vote.getLastLogIndex()).flag(vote.isSticky());
-        } else if (message instanceof VoteResponse voted) {
-            out.tag(VOTED).number(voted.getTerm()).flag(voted.isGranted());
-        } else {
-            throw new IllegalArgumentException(
-                    "message: " + message.getClass().getSimpleName() + " (expected: one of elections or replication)");
+            case AppendEntriesSuccessResponse appended -> {
+                out.tag(APPENDED).number(appended.getTerm());
+                out.number(appended.getLastLogIndex()).number(appended.getFlowControlSequenceNumber());
+            }
+            case AppendEntriesFailureResponse refused -> {
+                out.tag(NOT_APPENDED).number(refused.getTerm());
+                out.number(refused.getExpectedNextIndex()).number(refused.getFlowControlSequenceNumber());
+            }
+            case PreVoteRequest vote -> {
+                out.tag(PRE_VOTE).number(vote.getTerm());
+                out.number(vote.getLastLogTerm()).number(vote.getLastLogIndex());
+            }
+            case PreVoteResponse voted ->
+                out.tag(PRE_VOTED).number(voted.getTerm()).flag(voted.isGranted());
+            case VoteRequest vote -> {
+                out.tag(VOTE).number(vote.getTerm());
+                out.number(vote.getLastLogTerm()).number(vote.getLastLogIndex()).flag(vote.isSticky());
+            }
+            case VoteResponse voted -> out.tag(VOTED).number(voted.getTerm()).flag(voted.isGranted());
+            default ->
+                throw new IllegalArgumentException("message: "
+                        + message.getClass().getSimpleName() + " (expected: one of elections or replication)");
         }
     }
 

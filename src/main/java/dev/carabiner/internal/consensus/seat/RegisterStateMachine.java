@@ -148,7 +148,7 @@ final class RegisterStateMachine implements StateMachine {
             if (entry.getValue() instanceof Operation.Seal) {
                 return all;
             }
-            OperationResult unused = apply(
+            var _ = apply(
                     all,
                     new Version(generation.number(), entry.getKey()),
                     entry.getValue().unwrapped());

@@ -157,7 +157,7 @@ public final class Seat {
         if (!preferred && !preferredLeader.isEmpty()) {
             timing.yieldToPreferredLeader();
         }
-        var unused = node.start();
+        var _ = node.start();
         if (preferred && generation.voters().size() > 1) {
             // Grant the pre-votes locally: the seal or the forming has already chosen this voter.
             others().limit(generation.majority() - 1L)
@@ -443,7 +443,7 @@ public final class Seat {
         sealing = operation instanceof Operation.Seal;
         replication.onPropose(operation);
         boolean[] returned = {false};
-        var unused = node.<OperationResult>replicate(operation).whenComplete((outcome, failure) -> {
+        var _ = node.<OperationResult>replicate(operation).whenComplete((outcome, failure) -> {
             pendingBytes -= bytes;
             OperationResult result = failure == null ? outcome.getResult() : resultOf(failure, returned[0]);
             if (operation instanceof Operation.Seal && !(result instanceof OperationResult.Applied)) {
@@ -530,7 +530,7 @@ public final class Seat {
                 case FIRST_APPLIED -> {
                     listener.onFirstCommit();
                     if (generation.isFirst() && isLeader()) {
-                        var unused = node.replicate(new Operation.NoOp());
+                        var _ = node.replicate(new Operation.NoOp());
                     }
                 }
                 case LOG_FULL -> {
@@ -550,7 +550,7 @@ public final class Seat {
     /** Stops this Raft node for good. Operations in flight end as unknown. */
     public void end() {
         if (!ended) {
-            var unused = node.terminate();
+            var _ = node.terminate();
             ended = true;
             replication.reset();
             executor.end();

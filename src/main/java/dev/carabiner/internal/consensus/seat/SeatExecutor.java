@@ -82,7 +82,7 @@ final class SeatExecutor implements RaftNodeExecutor {
                 }
             };
             // Only heartbeats may fire early. Election timeouts must keep their random lengths.
-            Timers.Timer unused = real.equals(Seat.HEARTBEAT_INTERVAL)
+            var _ = real.equals(Seat.HEARTBEAT_INTERVAL)
                     ? timers.within(real, unlessEnded)
                     : timers.after(real, unlessEnded);
         }

@@ -153,6 +153,7 @@ public final class Counters {
      * Splits counters that no longer change into pieces. Up to {@link #DENSE_LIMIT} counters stay in one
      * piece, because a member with a format before 5 keeps only the last piece.
      */
+    @SuppressWarnings("MixedMutabilityReturnType")
     List<Counters> pieces() {
         if (values.size() <= DENSE_LIMIT) {
             return List.of(this);

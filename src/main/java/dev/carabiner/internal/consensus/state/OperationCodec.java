@@ -26,33 +26,32 @@ public final class OperationCodec {
     private OperationCodec() {}
 
     public static void write(BinaryWriter out, Operation operation) {
-        if (operation instanceof Operation.Write write) {
-            write(out.tag(WRITE).text(write.register()), write.expected());
-            out.bytes(write.next());
-        } else if (operation instanceof Operation.Extend extend) {
-            write(out.tag(EXTEND).text(extend.register()), extend.expected());
-            out.bytes(extend.more());
-        } else if (operation instanceof Operation.Read read) {
-            write(out, read);
-        } else if (operation instanceof Operation.Batch batch) {
-            out.tag(BATCH).flag(batch.onlyReads()).bytes(batch.parts());
-        } else if (operation instanceof Operation.Seal seal) {
-            write(out, seal);
-        } else if (operation instanceof Operation.Count count) {
-            out.tag(count.sparse() ? SPARSE_COUNT : COUNT)
-                    .text(count.counter())
-                    .flag(count.expected().isPresent());
-            out.number(count.expected().orElse(0)).number(count.value());
-            out.text(count.member()).number(count.number()).number(count.lowestOpen());
-        } else if (operation instanceof Operation.Forget forget) {
-            out.tag(FORGET).text(forget.member());
-        } else if (operation instanceof Operation.Raise raise) {
-            out.tag(RAISE).number(raise.floor());
-        } else if (operation instanceof Operation.Requested requested) {
-            out.tag(REQUESTED).tag(requested.voter()).number(requested.call());
-            write(out, requested.operation());
-        } else {
-            out.tag(NO_OP);
+        switch (operation) {
+            case Operation.Write write -> {
+                write(out.tag(WRITE).text(write.register()), write.expected());
+                out.bytes(write.next());
+            }
+            case Operation.Extend extend -> {
+                write(out.tag(EXTEND).text(extend.register()), extend.expected());
+                out.bytes(extend.more());
+            }
+            case Operation.Read read -> write(out, read);
+            case Operation.Batch batch -> out.tag(BATCH).flag(batch.onlyReads()).bytes(batch.parts());
+            case Operation.Seal seal -> write(out, seal);
+            case Operation.Count count -> {
+                out.tag(count.sparse() ? SPARSE_COUNT : COUNT)
+                        .text(count.counter())
+                        .flag(count.expected().isPresent());
+                out.number(count.expected().orElse(0)).number(count.value());
+                out.text(count.member()).number(count.number()).number(count.lowestOpen());
+            }
+            case Operation.Forget forget -> out.tag(FORGET).text(forget.member());
+            case Operation.Raise raise -> out.tag(RAISE).number(raise.floor());
+            case Operation.Requested requested -> {
+                out.tag(REQUESTED).tag(requested.voter()).number(requested.call());
+                write(out, requested.operation());
+            }
+            default -> out.tag(NO_OP);
         }
     }
 

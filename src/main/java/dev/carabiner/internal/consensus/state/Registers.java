@@ -57,7 +57,7 @@ public final class Registers {
     }
 
     private OperationResult applyWrite(Version at, String register, Operation write) {
-        boolean unused = applyIfMatches(at, write); // The version in the result shows the outcome.
+        var _ = applyIfMatches(at, write); // The version in the result shows the outcome.
         return resultOf(at, entries.get(register), false);
     }
 

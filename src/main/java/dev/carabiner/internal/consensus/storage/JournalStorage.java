@@ -326,7 +326,7 @@ public final class JournalStorage extends Storage {
 
     private void fail(Throwable cause) {
         if (opened.tryFail(cause) || closing) {
-            var unused = close();
+            var _ = close();
             closed.tryComplete();
             return;
         }

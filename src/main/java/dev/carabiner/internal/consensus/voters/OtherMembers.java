@@ -70,7 +70,7 @@ public final class OtherMembers {
     public void onAnnouncement(String id, Packet.Announcement announcement, GenerationTracker own, long nowNanos) {
         boolean foreign = own.isForeign(announcement.generation());
         fresh.remove(id);
-        boolean unused = foreign ? inOtherGroup.add(id) : inOtherGroup.remove(id);
+        var _ = foreign ? inOtherGroup.add(id) : inOtherGroup.remove(id);
         boolean continuesAlone = (foreign || own.present().isEmpty())
                 && VoterIds.isDurable(id)
                 && announcement.generation().isContinuedAloneBy(id);

@@ -151,7 +151,7 @@ public final class EntityMessaging implements Entities {
         Hosting begun = new Hosting(context, host, Contexts.call(context, () -> join.apply(host)), freeAddress);
         hosting = Optional.of(begun);
         Contexts.onUndeploy(context, begun);
-        Future<Void> unused = ready();
+        var _ = ready();
     }
 
     /**

@@ -41,23 +41,21 @@ final class PackedJson {
     }
 
     private static void write(BinaryWriter out, @Nullable Object json) {
-        if (json == null) {
-            out.tag(NULL);
-        } else if (json instanceof Boolean flag) {
-            out.tag(BOOLEAN).flag(flag);
-        } else if (json instanceof Double number) {
-            out.tag(DOUBLE).number(Double.doubleToLongBits(number));
-        } else if (json instanceof Number number) {
-            out.tag(INTEGER).number(number.longValue());
-        } else if (json instanceof String text) {
-            out.tag(STRING).text(text);
-        } else if (json instanceof JsonArray array) {
-            out.tag(ARRAY).number(array.size());
-            array.forEach(item -> write(out, item));
-        } else {
-            JsonObject object = (JsonObject) json;
-            out.tag(OBJECT).number(object.size());
-            object.getMap().forEach((name, value) -> write(out.text(name), value));
+        switch (json) {
+            case Boolean flag -> out.tag(BOOLEAN).flag(flag);
+            case Double number -> out.tag(DOUBLE).number(Double.doubleToLongBits(number));
+            case Number number -> out.tag(INTEGER).number(number.longValue());
+            case String text -> out.tag(STRING).text(text);
+            case JsonArray array -> {
+                out.tag(ARRAY).number(array.size());
+                array.forEach(item -> write(out, item));
+            }
+            case null -> out.tag(NULL);
+            default -> {
+                JsonObject object = (JsonObject) json;
+                out.tag(OBJECT).number(object.size());
+                object.getMap().forEach((name, value) -> write(out.text(name), value));
+            }
         }
     }
 

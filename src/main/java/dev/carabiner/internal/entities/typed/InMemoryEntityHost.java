@@ -100,8 +100,7 @@ public final class InMemoryEntityHost<M, R> implements Step.Runner {
     }
 
     private void start() {
-        Future<Void> unused =
-                host.start(0, new HeldLease(PartitionLocks.ofEntities(name, 1).partition(0), ++token));
+        var _ = host.start(0, new HeldLease(PartitionLocks.ofEntities(name, 1).partition(0), ++token));
         moving = false;
         List<Call> waiting = List.copyOf(held);
         held.clear();

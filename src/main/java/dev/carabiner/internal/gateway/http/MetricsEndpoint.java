@@ -2,7 +2,6 @@ package dev.carabiner.internal.gateway.http;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
-import dev.carabiner.internal.access.Caller;
 import dev.carabiner.internal.gateway.AdmittedRequest;
 import dev.carabiner.internal.gateway.Exchange;
 import dev.carabiner.internal.gateway.GatewayGauges;
@@ -35,7 +34,7 @@ public final class MetricsEndpoint {
     }
 
     void respond(AdmittedRequest request) {
-        Caller unused = request.sender().requireCaller(); // Any valid caller: metrics contain no lock names.
+        var _ = request.sender().requireCaller(); // Any valid caller: metrics contain no lock names.
         Exchange exchange = request.exchange();
         page.write(preferred(request.context().parsedHeaders().accept()), levels.get())
                 .timeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)

@@ -124,6 +124,7 @@ final class GatewaysVerticle extends VerticleBase {
         return new OwnRoutes(filter, router.build(filter));
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private Future<?> open(OwnRoutes routes) {
         web.open(limiter);
         Caller cluster = Caller.inside(settings.auth(), Subject.CLUSTER, "event bus");

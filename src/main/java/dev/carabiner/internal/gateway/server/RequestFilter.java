@@ -324,7 +324,7 @@ final class RequestFilter {
                 return;
             }
             origins.check(headers(request), guard.proxies().clientOf(request));
-            RawTarget unused = RawTarget.parse(RawTarget.inOriginForm(request.uri()));
+            var _ = RawTarget.parse(RawTarget.inOriginForm(request.uri()));
             exchange.fail(Objects.requireNonNullElseGet(
                     context.failure(), () -> BadRequests.because("request", "not understood", "HTTP/1.1")));
         } catch (RuntimeException refused) {

@@ -114,7 +114,7 @@ final class WebGateways {
         Pair pair = new Pair(
                 new HttpGateway(context, http, new BodyReader(context.owner(), settings.body()), requests),
                 new WebSocketGateway(context, webSocket, limiter, limits, sockets));
-        long unused = Contexts.setPeriodic(context, TICK_INTERVAL_MILLIS, id -> {
+        long _ = Contexts.setPeriodic(context, TICK_INTERVAL_MILLIS, id -> {
             long now = System.nanoTime();
             pair.sockets.tick(now);
             limiter.sweep(now);

@@ -68,6 +68,7 @@ final class BridgeFrames implements Subprotocol {
     }
 
     @Override
+    @SuppressWarnings("MixedMutabilityReturnType")
     public List<String> messages(String text) throws Unacceptable {
         if (framing == Framing.NONE) {
             return List.of(text);

@@ -459,7 +459,7 @@ final class WebSocketConnection {
         @Override
         public void after(long nanos, Runnable action) {
             // Rounded up to whole milliseconds, the resolution of timers.
-            long unused = context.owner().setTimer(nanos / 1_000_000 + 1, id -> action.run());
+            long _ = context.owner().setTimer(nanos / 1_000_000 + 1, id -> action.run());
         }
     }
 }

@@ -54,7 +54,7 @@ final class AsyncRequest<T> {
             span.endWith(begun.outcome(), HolderLeaseSet::holderLeases);
             return begun.outcome().onSuccess(this::limitTheDelay);
         });
-        var unusedOutcome = granted.whenComplete((leases, failure) -> {
+        var _ = granted.whenComplete((leases, failure) -> {
             if (failure == null) {
                 locks.delivery().run(() -> take(leases), this::refused);
             } else {
@@ -62,7 +62,7 @@ final class AsyncRequest<T> {
             }
         });
         // Not only a cancel: orTimeout and completeOnTimeout end the stage too.
-        var unusedEnd = stage.whenComplete((result, failure) -> giveBackUnlessTaken());
+        var _ = stage.whenComplete((result, failure) -> giveBackUnlessTaken());
         return stage;
     }
 
@@ -115,7 +115,7 @@ final class AsyncRequest<T> {
     private void giveBack() {
         locks.context()
                 .run(() -> acquisition.ifPresent(begun -> {
-                    Future<Void> unused = begun.cancel();
+                    var _ = begun.cancel();
                 }));
     }
 }

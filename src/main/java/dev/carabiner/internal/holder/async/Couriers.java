@@ -35,10 +35,11 @@ final class Couriers implements Executor {
     private void checkLater() {
         Runnable oldest = pool.getQueue().peek();
         if (oldest != null && checking.compareAndSet(false, true)) {
-            var unused = watchdog.schedule(() -> check(oldest), CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+            var _ = watchdog.schedule(() -> check(oldest), CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
         }
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private void check(Runnable oldest) {
         checking.set(false); // Reset first, so that a task which this check misses schedules the next check.
         int busy = pool.getActiveCount();

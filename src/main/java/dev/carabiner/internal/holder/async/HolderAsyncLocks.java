@@ -81,12 +81,12 @@ public record HolderAsyncLocks(
     /** The outcome of the work, after the release. Nothing but the end of the work begins that. */
     private <T> CompletionStage<T> releaseAfter(CompletionStage<T> working, HolderLeaseSet set, LockOptions options) {
         CompletableFuture<T> outcome = new CompletableFuture<>();
-        var unusedEnd = working.whenComplete((result, failure) -> {
+        var _ = working.whenComplete((result, failure) -> {
             boolean heldToTheEnd = set.isHeld();
             CompletableFuture<Boolean> released = work.tryReleaseInBackground(set, options)
                     ? CompletableFuture.completedFuture(true)
                     : steps.begin(() -> work.release(set));
-            var unusedRelease = released.exceptionally(closed -> true).thenAccept(lasted -> {
+            var _ = released.exceptionally(closed -> true).thenAccept(lasted -> {
                 if (failure == null && heldToTheEnd && lasted) {
                     outcome.complete(result);
                 } else {

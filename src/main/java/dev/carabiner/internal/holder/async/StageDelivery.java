@@ -80,14 +80,14 @@ public final class StageDelivery {
     }
 
     <T> void relay(CompletionStage<T> source, CompletableFuture<T> stage) {
-        var unused = source.whenComplete((result, failure) -> {
+        var _ = source.whenComplete((result, failure) -> {
             Runnable complete = failure == null
                     ? () -> stage.complete(result)
                     : () -> stage.completeExceptionally(unwrapped(failure));
             // The caller must learn of a loss or a reply even if its executor has shut down.
             ScheduledFuture<?> overdue =
                     watchdog.schedule(() -> reserve.execute(complete), dropTimeout.toMillis(), TimeUnit.MILLISECONDS);
-            var unusedEnd = stage.whenComplete((any, anyFailure) -> overdue.cancel(false));
+            var _ = stage.whenComplete((any, anyFailure) -> overdue.cancel(false));
             run(complete, refusal -> complete.run());
         });
     }

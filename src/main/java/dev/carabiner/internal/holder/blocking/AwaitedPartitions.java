@@ -25,7 +25,7 @@ record AwaitedPartitions(BlockedThreads threads, Partitions joined) implements P
         // The caller may be the handler, for which the close must not wait.
         Runnable close = HandlerCalls.continuing(() -> joined.close().onComplete(closed));
         // A failure means that the locks have closed, and the partitions with them.
-        boolean unused = BlockedThreads.await(threads.begin(() -> {
+        boolean _ = BlockedThreads.await(threads.begin(() -> {
                     close.run();
                     return closed.future().map(true);
                 })

@@ -48,7 +48,7 @@ public final class BlockedThreads {
         CompletableFuture<T> future = new CompletableFuture<>();
         Runnable wake = () -> future.completeExceptionally(ServiceErrors.closed());
         wakeUps.add(wake);
-        var unused = future.whenComplete((result, failure) -> wakeUps.remove(wake));
+        var _ = future.whenComplete((result, failure) -> wakeUps.remove(wake));
         context.run(
                 () -> Future.<Void>succeededFuture()
                         .compose(now -> step.get())
@@ -96,7 +96,7 @@ public final class BlockedThreads {
      */
     private static void parkUntilInterrupt(CompletableFuture<?> future) {
         Thread thread = Thread.currentThread();
-        var unused = future.whenComplete((result, failure) -> LockSupport.unpark(thread));
+        var _ = future.whenComplete((result, failure) -> LockSupport.unpark(thread));
         TaskSuspension.suspendDuring(() -> {
             while (!future.isDone() && !thread.isInterrupted()) {
                 LockSupport.park(future);

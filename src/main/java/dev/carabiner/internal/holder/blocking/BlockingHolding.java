@@ -61,7 +61,7 @@ abstract sealed class BlockingHolding {
     }
 
     public void close() {
-        boolean unused = release();
+        var _ = release();
     }
 
     /** Releases, and waits a limited time. Returns false if a lease is known to have been lost. */
@@ -164,7 +164,7 @@ abstract sealed class BlockingHolding {
 
         /** Downgrades, and waits no longer than for a release. A failure only delays readers. */
         void downgradeWithTimeout() {
-            boolean unused = BlockedThreads.join(shared.threads()
+            boolean _ = BlockedThreads.join(shared.threads()
                     .begin(() -> shared.work()
                             .withinReleaseTimeout(
                                     lease.downgradeHere().onFailure(failure -> warnUnlessLost("downgrade", failure)))

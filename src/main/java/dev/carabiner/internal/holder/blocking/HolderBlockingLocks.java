@@ -19,7 +19,6 @@ import dev.carabiner.internal.holder.scope.LeasedWork;
 import dev.carabiner.internal.holder.scope.ScopedLocks;
 import dev.carabiner.internal.holder.scope.SetAcquisition;
 import dev.carabiner.internal.vertx.Relocation;
-import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -130,11 +129,12 @@ public final class HolderBlockingLocks implements BlockingLocks {
             joined.awaitReady();
             return joined;
         } catch (InterruptedException interrupt) {
-            Future<Void> unused = joined.close();
+            var _ = joined.close();
             throw interrupt;
         }
     }
 
+    @SuppressWarnings("InterruptedInCatchBlock")
     private HolderLeaseSet await(List<String> names, LockOptions options) throws InterruptedException {
         if (Thread.interrupted()) {
             throw new InterruptedException();
@@ -181,7 +181,7 @@ public final class HolderBlockingLocks implements BlockingLocks {
         /** Cancels the wait, or releases the leases if the grant came first. Blocks until then. */
         void cancel() {
             // A failure means that the locks have closed, which has already cancelled the wait.
-            boolean unused = BlockedThreads.join(shared.threads()
+            boolean _ = BlockedThreads.join(shared.threads()
                     .begin(() -> acquisition.orElseThrow().cancel().map(true))
                     .exceptionally(closed -> false));
         }

@@ -210,7 +210,7 @@ public final class Acquisition implements LockRequest {
             // The caller's context has ended, as that of a verticle with its own threads does. The
             // caller cannot release the lease, so the holder does.
             lease.holdAtLeast(Duration.ZERO);
-            Future<Void> unused = lease.releaseHere();
+            var _ = lease.releaseHere();
         }
     }
 
@@ -246,7 +246,7 @@ public final class Acquisition implements LockRequest {
         if (phase == Phase.OVER || !granted.equals(request.key())) {
             // The acquire is over, or continues under another lease id, so the caller will never
             // use this lease. Release it, even if it may have ended already.
-            RetriedRelease unused = RetriedRelease.release(
+            var _ = RetriedRelease.release(
                     context, link, granted, token, options.ttl().toMillis());
             return;
         }

@@ -418,7 +418,7 @@ public final class HolderLease implements Lease, Holding {
         } else if (stage == Stage.LOST
                 && released.tryFail(ServiceErrors.lost(this + " was lost before it was released"))
                 && lingers) {
-            RetriedRelease unused = sendRelease(); // Other clients may be waiting.
+            var _ = sendRelease(); // Other clients may be waiting.
         }
         return released.future();
     }

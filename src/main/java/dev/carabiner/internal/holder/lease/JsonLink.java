@@ -203,7 +203,7 @@ public final class JsonLink implements LockLink {
 
     @Override
     public void unwatch(String lock) {
-        Future<JsonObject> unused = call(Op.WATCH_STOP, topic(lock));
+        var _ = call(Op.WATCH_STOP, topic(lock));
     }
 
     @Override

@@ -98,7 +98,7 @@ final class HeldPartitions {
             if (outcome == LeasedRun.Outcome.NOT_STOPPED) {
                 lease.abandon();
             } else if (!lease.lostHere().isComplete()) {
-                Future<Void> unused = lease.releaseHere();
+                var _ = lease.releaseHere();
             }
             return lease.settled().map(settled -> {
                 runs.remove(partition);

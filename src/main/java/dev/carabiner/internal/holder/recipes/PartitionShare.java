@@ -116,7 +116,7 @@ final class PartitionShare {
         adopted = Math.max(0, Math.min(adopted, running - quota()));
         if (adopted > 0 && nowNanos - offerNanos >= 0) {
             adopted = 0;
-            Duration unused = offerBackoff.next();
+            var _ = offerBackoff.next();
             return List.of();
         }
         // Each participant starts at a different offset, so that few request the same partition.

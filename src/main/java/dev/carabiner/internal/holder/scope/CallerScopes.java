@@ -66,7 +66,7 @@ public final class CallerScopes {
         if (hook.isPresent()) {
             verticles.put(verticle, new Entry(scope, hook.get()));
         } else {
-            Future<Void> unused = scope.close(closing ? ServiceErrors.closed() : undeployed(name));
+            var _ = scope.close(closing ? ServiceErrors.closed() : undeployed(name));
         }
         return scope;
     }
@@ -155,7 +155,7 @@ public final class CallerScopes {
         all.forEach(scope -> scope.cancelWaits(ServiceErrors.closed()));
         List<Future<Void>> worked = all.stream()
                 .map(scope -> scope.workEnded().compose(earlierWork -> {
-                    Future<Void> unused = scope.close(ServiceErrors.closed());
+                    var _ = scope.close(ServiceErrors.closed());
                     return scope.workEnded();
                 }))
                 .toList();

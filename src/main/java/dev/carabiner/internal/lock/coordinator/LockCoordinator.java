@@ -380,25 +380,24 @@ public final class LockCoordinator {
 
     private void onReply(PendingAcquire entry, Call.Result result) {
         LockReply reply = result.reply();
-        if (reply instanceof LockReply.Granted granted) {
-            deliver(entry, granted.token(), granted.ttlMillis(), result.sentNanos());
-        } else if (reply instanceof LockReply.Renewed confirmed) {
-            deliver(entry, confirmed.token(), confirmed.ttlMillis(), result.sentNanos());
-        } else if (reply instanceof LockReply.Queued place) {
-            backlog.leave(entry);
-            queued.add(entry);
-            entry.wasQueued = true;
-            entry.ticket = Optional.of(place.ticket());
-            entry.apply(Transition.QUEUE);
-            if (entry.redirected) {
-                finishRedirect(entry);
-            } else if (isOver(entry)) {
-                onWaitOver(entry);
+        switch (reply) {
+            case LockReply.Granted granted -> deliver(entry, granted.token(), granted.ttlMillis(), result.sentNanos());
+            case LockReply.Renewed confirmed ->
+                deliver(entry, confirmed.token(), confirmed.ttlMillis(), result.sentNanos());
+            case LockReply.Queued place -> {
+                backlog.leave(entry);
+                queued.add(entry);
+                entry.wasQueued = true;
+                entry.ticket = Optional.of(place.ticket());
+                entry.apply(Transition.QUEUE);
+                if (entry.redirected) {
+                    finishRedirect(entry);
+                } else if (isOver(entry)) {
+                    onWaitOver(entry);
+                }
             }
-        } else if (reply instanceof LockReply.Refused refused) {
-            onRefused(entry, refused);
-        } else {
-            throw new IllegalStateException("reply: " + reply + " (expected: one to an acquire)");
+            case LockReply.Refused refused -> onRefused(entry, refused);
+            default -> throw new IllegalStateException("reply: " + reply + " (expected: one to an acquire)");
         }
     }
 
@@ -726,10 +725,12 @@ public final class LockCoordinator {
         return entry.deadlineNanos + REPLY_TIMEOUT.toNanos();
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private static boolean isCaller(PendingAcquire entry, Future<Grant> caller) {
         return entry.caller.filter(promise -> promise.future() == caller).isPresent();
     }
 
+    @SuppressWarnings("ReferenceEquality")
     private static boolean isNext(PendingAcquire entry, Future<Grant> caller) {
         return entry.next
                 .filter(next -> next.arrival().caller().future() == caller)

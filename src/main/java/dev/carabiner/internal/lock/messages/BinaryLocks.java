@@ -118,7 +118,7 @@ final class BinaryLocks {
 
     static void skipNumbers(BinaryReader in, int count) {
         for (int left = count; left > 0; left--) {
-            long unused = in.number();
+            var _ = in.number();
         }
     }
 

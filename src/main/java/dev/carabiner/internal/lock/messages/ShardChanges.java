@@ -87,6 +87,6 @@ final class ShardChanges {
 
     private static void skipLease(BinaryReader in) {
         BinaryLocks.skipLease(in);
-        var unused = in.list(BinaryLocks::readInvocation);
+        var _ = in.list(BinaryLocks::readInvocation);
     }
 }

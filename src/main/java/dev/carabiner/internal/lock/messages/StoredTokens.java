@@ -47,7 +47,7 @@ public final class StoredTokens {
     }
 
     private static FencingToken readCommit(BinaryReader in) {
-        String unused = BinaryLocks.readCommitId(in);
+        var _ = BinaryLocks.readCommitId(in);
         return BinaryLocks.readToken(in);
     }
 

@@ -47,6 +47,7 @@ public final class InterestedCoordinators {
     }
 
     /** Returns the changes to send to each interested coordinator, in their order. */
+    @SuppressWarnings("MixedMutabilityReturnType")
     Map<String, List<LockChange>> byCoordinator(List<LockChange> changes) {
         if (coordinators.isEmpty()) {
             return Map.of();

@@ -115,6 +115,7 @@ public final class Outbox implements LaneOutput {
         readyChanges.forEach((to, items) -> sender.send(to, new MemberMessage.Changed(version, items)));
     }
 
+    @SuppressWarnings("MixedMutabilityReturnType")
     private static <T> Map<String, T> takeAll(Map<String, T> waiting) {
         if (waiting.isEmpty()) {
             return Map.of();

@@ -218,7 +218,7 @@ final class Batch {
         replace(inMinimumHold);
         someEnded = true;
         soft.removeTimer(inMinimumHold.key());
-        LeaseTimer unused = soft.addTimer(inMinimumHold);
+        var _ = soft.addTimer(inMinimumHold);
         minimumHolds.put(
                 inMinimumHold.token(),
                 new LockStep.Armed(inMinimumHold.key(), inMinimumHold.token(), inMinimumHold.termMillis()));

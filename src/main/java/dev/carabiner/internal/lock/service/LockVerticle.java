@@ -69,6 +69,7 @@ public final class LockVerticle extends VerticleBase {
 
     /** Starts the lock service. The member claims nothing before the ring names it. */
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public Future<?> start() {
         return CallerPromise.call(vertx, coordination(), () -> {
             MeshBus bus = new MeshBus(

@@ -258,7 +258,7 @@ public final class QueueingLockProvider implements LockProvider {
     private void fail(Caller caller, Throwable cause) {
         caller.removeHook.run();
         if (pending.remove(caller)) {
-            boolean unused = tryRespond(() -> caller.promise.fail(cause));
+            boolean _ = tryRespond(() -> caller.promise.fail(cause));
         }
     }
 

@@ -102,7 +102,7 @@ final class SharedDataLock implements Lock, RenewalSchedule.Listener {
     public void release() {
         try {
             context.run(() -> {
-                Future<Void> unused = releaseHere();
+                var _ = releaseHere();
             });
         } catch (RejectedExecutionException closed) {
             // Vert.x has closed, and its member released all held locks when it left.

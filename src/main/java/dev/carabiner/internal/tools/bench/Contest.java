@@ -91,7 +91,7 @@ final class Contest {
 
     /** Lets a side work without counting. If it fails, the play that follows will tell. */
     void prepare(Side side, Duration warmUp) throws InterruptedException {
-        Series unused = warmed(side, warmUp);
+        var _ = warmed(side, warmUp);
     }
 
     private Series warmed(Side side, Duration warmUp) throws InterruptedException {

@@ -52,7 +52,7 @@ record GatewayBench(Stage stage) {
     private Side side(Setup setup, Api api, int callers) {
         String gateway = api == Api.HTTP ? "HTTP" : "WebSocket";
         return new Side(setup == Setup.BASELINE ? setup.label() + ", " + gateway : gateway, slot -> {
-            MeasuredCluster unused = stage.clusters().warmed(setup);
+            var _ = stage.clusters().warmed(setup);
             return work(setup, api, callers, slot);
         });
     }

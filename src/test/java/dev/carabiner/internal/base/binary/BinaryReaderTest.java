@@ -77,7 +77,7 @@ final class BinaryReaderTest {
         Buffer inner = new BinaryWriter(8).text("inner").toBuffer();
         Buffer whole = outer.bytes(inner).toBuffer();
         Buffer again = outer.toBuffer();
-        Buffer unused = new BinaryWriter(1).text("overwrites").toBuffer();
+        var _ = new BinaryWriter(1).text("overwrites").toBuffer();
 
         BinaryReader in = new BinaryReader(whole);
         assertThat(in.text()).isEqualTo("Zoë");

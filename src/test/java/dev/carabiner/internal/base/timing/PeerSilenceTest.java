@@ -24,7 +24,7 @@ class PeerSilenceTest {
     void aPeerThatAnswersNothing_isGoneAfterTheSilence() {
         int gone = 0;
         for (int second = 1; gone == 0; second++) {
-            boolean unused = silence.takePing(second * SECOND);
+            var _ = silence.takePing(second * SECOND);
             gone = silence.isGone(second * SECOND) ? second : 0;
         }
         assertThat(gone).isEqualTo(16);

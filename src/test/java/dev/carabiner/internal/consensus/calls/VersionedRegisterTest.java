@@ -60,7 +60,7 @@ final class VersionedRegisterTest {
         sent.add(operation);
         answers.add(registers.apply(new Version(1, ++index), operation));
         OperationResult answer = answers.get(answers.size() - 1);
-        var unused = time.after(delay, () -> operations.onResult(id, answer));
+        var _ = time.after(delay, () -> operations.onResult(id, answer));
         return Optional.of("leader");
     }
 
@@ -134,7 +134,7 @@ final class VersionedRegisterTest {
 
     @Test
     void claim_ofAShardThatAnotherMemberCreatedBelowTheFloor_failsAndRaisesTheShard() {
-        var unused = createdAfterARaise(0);
+        var _ = createdAfterARaise(0);
         assertThat(result(register("shard/0").compareAndSet(shard(0), shard(0))))
                 .isFalse();
         assertThat(lastToken()).isEqualTo(FLOOR);
@@ -175,7 +175,7 @@ final class VersionedRegisterTest {
         Buffer large = Buffer.buffer(new byte[100_000]);
         assertThat(result(register.compareAndSet(null, ONE))).isTrue();
         delay = Duration.ofMillis(1_500);
-        var unused = register.compareAndSet(ONE, large);
+        var _ = register.compareAndSet(ONE, large);
         time.passMillis(1_000);
 
         var read = register.read();

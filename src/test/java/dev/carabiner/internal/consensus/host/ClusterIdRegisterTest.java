@@ -124,7 +124,7 @@ final class ClusterIdRegisterTest {
     }
 
     private void store(String value) {
-        var unused = register.compareAndSet(register.value(), Buffer.buffer(value));
+        var _ = register.compareAndSet(register.value(), Buffer.buffer(value));
         time.passMillis(1);
     }
 

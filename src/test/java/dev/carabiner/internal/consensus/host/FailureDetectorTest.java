@@ -46,7 +46,7 @@ class FailureDetectorTest {
     @Test
     void hasEnded_afterAnEarlierDialTimesOut_keepsTheProof() {
         engine.kill("b1");
-        var unused = start("b", "b2");
+        var _ = start("b", "b2");
         dialDuringAndAfterACut();
 
         assertThat(detector.hasEnded(other, Evidence.REPLACED)).isTrue();
@@ -58,7 +58,7 @@ class FailureDetectorTest {
         network.cutOff(Set.of("b1"));
         dialAndWait(100);
         network.heal();
-        var unused = mesh.incarnationAt(addresses.of("b"));
+        var _ = mesh.incarnationAt(addresses.of("b"));
         scheduler.runFor(ofMillis(100));
         assertThat(detector.alive()).containsOnly("a1", "b1");
 
@@ -83,7 +83,7 @@ class FailureDetectorTest {
 
     private SimMeshAccess start(String name, String id) {
         SimContext context = scheduler.context(id);
-        var unused = engine.join(id, context);
+        var _ = engine.join(id, context);
         return new SimMeshAccess(addresses, context, Hello.of("test", name, id, Map.of()), CarabinerOptions.defaults());
     }
 }

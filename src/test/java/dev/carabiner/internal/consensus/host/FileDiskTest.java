@@ -45,7 +45,7 @@ final class FileDiskTest {
     @AfterEach
     void close() {
         Optional.ofNullable(disk).map(FileDisk::close).ifPresent(closed -> {
-            var unused = TestCluster.await(closed);
+            var _ = TestCluster.await(closed);
         });
     }
 

@@ -48,7 +48,7 @@ class ShardTokensTest {
 
         long floor = raise(false);
         assertThat(cluster.holders()).containsExactly("first");
-        var unused = cluster.release("m1", "first");
+        var _ = cluster.release("m1", "first");
         cluster.time.passMillis(1_000);
 
         assertThat(floor)
@@ -91,7 +91,7 @@ class ShardTokensTest {
                 held.leases(),
                 Map.of(LockTestCluster.key("first"), 1L)));
 
-        long unused = raise(true);
+        var _ = raise(true);
 
         assertThat(cluster.register.state().remainingMillis()).isEmpty();
     }

@@ -150,7 +150,7 @@ public final class SimHost {
 
     /** See {@link MemberRegisters#onChange}. */
     public void onChange(Runnable listener) {
-        var unused = host().onChange(listener);
+        var _ = host().onChange(listener);
     }
 
     /** Returns the members as of the last tick. */

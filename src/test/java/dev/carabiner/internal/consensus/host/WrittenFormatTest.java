@@ -31,7 +31,7 @@ final class WrittenFormatTest {
     }
 
     private void ringIn(int number) {
-        var unused = ring.compareAndSet(
+        var _ = ring.compareAndSet(
                 ring.value(),
                 JsonObject.of("format", number, "members", JsonArray.of("a")).toBuffer());
     }

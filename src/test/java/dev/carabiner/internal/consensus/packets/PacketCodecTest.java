@@ -29,7 +29,7 @@ class PacketCodecTest {
 
     private static Registers registers() {
         Registers registers = new Registers();
-        OperationResult unused = registers.apply(VERSION, new Operation.Write("r", Version.NONE, Buffer.buffer("x")));
+        var _ = registers.apply(VERSION, new Operation.Write("r", Version.NONE, Buffer.buffer("x")));
         return registers;
     }
 
@@ -152,7 +152,7 @@ class PacketCodecTest {
             Packet packet = i % 3 == 0 ? append(2) : PACKETS.get(i % PACKETS.size());
             Buffer damaged = Garbled.of(random, PacketCodec.encode(packet, Format.NEWEST));
             Throwable failure = catchThrowable(() -> {
-                Packet unused = PacketCodec.decode("a", damaged);
+                var _ = PacketCodec.decode("a", damaged);
             });
             if (failure != null) {
                 assertThat(failure).isInstanceOf(IllegalArgumentException.class);

@@ -46,7 +46,7 @@ final class TimelineTest {
         Generation present = FIRST;
         for (int outage = 1; outage <= GroupRegisters.TIMELINES_LIMIT + 1; outage++) {
             Operation.Seal seal = sealAt(present, BORN_MILLIS + outage * 1_000L);
-            OperationResult unused = registers.apply(new Version(present.number(), 9), seal);
+            var _ = registers.apply(new Version(present.number(), 9), seal);
             present = present.after(seal);
         }
 

@@ -12,7 +12,6 @@ import dev.carabiner.internal.consensus.seat.LogLimits;
 import dev.carabiner.internal.consensus.seat.SeatLog;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
-import dev.carabiner.internal.consensus.state.OperationResult;
 import dev.carabiner.internal.consensus.state.Registers;
 import dev.carabiner.internal.consensus.state.Version;
 import dev.carabiner.sim.SimContext;
@@ -56,7 +55,7 @@ class JournalContentTest {
     @Test
     void seat_ofSeveralMegabytes_comesBackFromItsLog_andFromTheNextCheckpoint() {
         Registers registers = new Registers();
-        OperationResult unused = registers.apply(new Version(4, 1), write(2_500_000));
+        var _ = registers.apply(new Version(4, 1), write(2_500_000));
         SeatState seat = new SeatState(new Packet.Start(GENERATION, "", registers));
         JournalStorage storage = open(JournalContent.none(), LogLimits.DEFAULT);
         storage.begin(seat, LeftGroups.NONE);
@@ -98,7 +97,7 @@ class JournalContentTest {
             seat.setTermAndVote(term, "b");
             storage.append(seat, out -> JournalRecords.term(out, seat.term(), seat.vote()));
             storage.flush();
-            boolean unused = storage.save(generations);
+            var _ = storage.save(generations);
             assertThat(stored().term()).isEqualTo(term);
             assertThat(disk.read(JournalFile.NAME).orElseThrow().length()).isLessThan(2_000);
         }
@@ -173,7 +172,7 @@ class JournalContentTest {
 
     @Test
     void nextNumber_rises_alsoIfTheClockHasGoneBack() {
-        JournalStorage unused = open(JournalContent.none(), LogLimits.DEFAULT);
+        var _ = open(JournalContent.none(), LogLimits.DEFAULT);
 
         assertThat(stored().nextNumber(0)).isEqualTo(7 + (1L << 32));
         assertThat(stored().nextNumber(1_800_000_000_000L)).isEqualTo(1_800_000_000_000L << 20);

@@ -251,8 +251,7 @@ public final class Browser {
         processes.add(process.toHandle());
         process.destroy();
         for (ProcessHandle one : processes) {
-            ProcessHandle unused =
-                    one.onExit().completeOnTimeout(one, 3, TimeUnit.SECONDS).get();
+            var _ = one.onExit().completeOnTimeout(one, 3, TimeUnit.SECONDS).get();
             if (one.isAlive()) {
                 one.destroyForcibly();
             }

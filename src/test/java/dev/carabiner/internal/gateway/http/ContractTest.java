@@ -79,7 +79,7 @@ class ContractTest {
     /** The reader behind the gateway. */
     private static Consumer<JsonObject> reader(Op op) {
         return args -> {
-            Object unused = switch (op) {
+            var _ = switch (op) {
                 case LOCK_ACQUIRE -> AcquireArgs.parse(args, WIDEST);
                 case LOCK_RENEW -> RenewArgs.parse(args, WIDEST);
                 case LOCK_RENEW_ALL -> RenewAllArgs.parse(args);

@@ -125,6 +125,7 @@ class ConnectionLimiterTest {
     }
 
     /** A connection that records its close, which never completes. */
+    @SuppressWarnings("ReferenceEquality")
     private HttpConnection connected() {
         HttpConnection connection = (HttpConnection) Proxy.newProxyInstance(
                 HttpConnection.class.getClassLoader(),

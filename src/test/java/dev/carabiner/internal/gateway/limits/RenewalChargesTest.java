@@ -90,7 +90,7 @@ class RenewalChargesTest {
         for (int i = 0; i < 600_000; i++) {
             long hash = known.hash(CLIENT, "order " + i);
             known.granted(hash, i);
-            boolean unused = known.ended(hash, i);
+            var _ = known.ended(hash, i);
         }
         assertThat(known.isLive(known.hash(CLIENT, "held"))).isTrue();
     }

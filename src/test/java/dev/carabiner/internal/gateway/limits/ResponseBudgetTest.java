@@ -138,7 +138,7 @@ class ResponseBudgetTest {
     }
 
     private void stall(String name, int mebibytes) {
-        UnsentBytes unused = reader(name, mebibytes);
+        var _ = reader(name, mebibytes);
     }
 
     private UnsentBytes reader(String name, int mebibytes) {

@@ -45,7 +45,7 @@ final class GatewayLoad {
             }
             for (MemberProcess member : members) {
                 for (Client.Protocol protocol : Client.Protocol.values()) {
-                    String unused = measure(vertx, member, protocol, 16, 2 * seconds); // Warms up.
+                    var _ = measure(vertx, member, protocol, 16, 2 * seconds); // Warms up.
                 }
             }
             for (Client.Protocol protocol : Client.Protocol.values()) {

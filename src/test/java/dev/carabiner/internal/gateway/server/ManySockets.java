@@ -119,7 +119,7 @@ final class ManySockets {
 
     private static void print(String when, long pid) throws Exception {
         // Run it twice, because the first collection may only find what is to be cleaned up.
-        String unused = run("jcmd", pid, "GC.run") + run("jcmd", pid, "GC.run");
+        var _ = run("jcmd", pid, "GC.run") + run("jcmd", pid, "GC.run");
         Matcher used = USED.matcher(run("jcmd", pid, "GC.heap_info"));
         double heap = used.find() ? Long.parseLong(used.group(1)) / 1024.0 : Double.NaN;
         try (Stream<Path> descriptors = Files.list(Path.of("/proc/" + pid + "/fd"))) {

@@ -33,7 +33,8 @@ class MemberLibrariesTest {
 
     private static boolean isThere(String type) {
         try {
-            return Class.forName(type) != null;
+            Class.forName(type);
+            return true;
         } catch (ClassNotFoundException missing) {
             return false;
         }

@@ -130,7 +130,7 @@ final class ObservedGatewaysIT {
 
     @Test
     void bus_isToldByOperationAndOutcome() throws Exception {
-        var unused = Await.result(vertx.eventBus().request("carabiner", new JsonObject().put("op", "ring.get")));
+        var _ = Await.result(vertx.eventBus().request("carabiner", new JsonObject().put("op", "ring.get")));
         Throwable refused = Await.failure(vertx.eventBus().request("carabiner", "no object"));
         assertThat(refused).hasMessageStartingWith("bad_request");
         assertThat(told).containsExactlyInAnyOrder("bus ring.get ok", "bus none bad_request");

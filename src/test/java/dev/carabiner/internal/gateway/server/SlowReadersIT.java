@@ -249,7 +249,7 @@ class SlowReadersIT {
     /** Serves the router on a new event loop. */
     private int mount(HttpServerOptions options) throws Exception {
         AtomicInteger port = new AtomicInteger();
-        String unused = Await.result(vertx.deployVerticle(context -> vertx.createHttpServer(options)
+        String _ = Await.result(vertx.deployVerticle(context -> vertx.createHttpServer(options)
                 .requestHandler(gateways.router())
                 .listen(0, "127.0.0.1")
                 .onSuccess(server -> port.set(server.actualPort()))));

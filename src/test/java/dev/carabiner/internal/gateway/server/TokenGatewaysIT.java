@@ -71,7 +71,7 @@ class TokenGatewaysIT {
         for (NewToken token : tokens) {
             text.append(token.yaml());
         }
-        Path unused = Files.writeString(folder.resolve("tokens.yaml"), text);
+        var _ = Files.writeString(folder.resolve("tokens.yaml"), text);
     }
 
     private Future<Gateways> open(Vertx on) {

@@ -85,7 +85,7 @@ class RenewalPriorityIT {
         open(OptionalInt.of(500));
         AtomicInteger turns = new AtomicInteger();
         operations.scripts.put("lock.cancel", args -> {
-            long unused = vertx.setPeriodic(1, id -> {
+            long _ = vertx.setPeriodic(1, id -> {
                 turns.incrementAndGet();
                 LockSupport.parkNanos(100_000_000);
             });
@@ -158,7 +158,7 @@ class RenewalPriorityIT {
                 "lock.acquire",
                 args -> Future.succeededFuture(echo("lock.acquire", args).put("waited", 0)));
         operations.scripts.put("lock.renew", args -> {
-            long unused = vertx.setTimer(20, id -> slow.complete(echo("lock.get", new JsonObject())));
+            long _ = vertx.setTimer(20, id -> slow.complete(echo("lock.get", new JsonObject())));
             return Future.succeededFuture(echo("lock.renew", args));
         });
         try (RawPeer peer = connected()) {

@@ -128,7 +128,7 @@ final class HolderAsyncLocksTest {
                 : locks.acquire("jobs", WITH_MINIMUM_HOLD).toCompletableFuture();
         grant();
         runAll(couriers);
-        var unused = stage.whenComplete((result, failure) -> runAll(executor));
+        var _ = stage.whenComplete((result, failure) -> runAll(executor));
 
         stage.cancel(false);
 
@@ -286,7 +286,7 @@ final class HolderAsyncLocksTest {
         released.cancel(false);
         confirmPlainRelease();
         AsyncLease brief = acquired();
-        var unused = brief.release();
+        var _ = brief.release();
         confirmPlainRelease();
 
         time.passMillis(15_000);

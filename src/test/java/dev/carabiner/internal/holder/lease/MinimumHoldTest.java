@@ -75,14 +75,14 @@ final class MinimumHoldTest {
     void close_keepsTheLockToo() {
         acquired(OPTIONS);
 
-        var unused = locks.close();
+        var _ = locks.close();
 
         releaseWithAfter(30_000);
     }
 
     @Test
     void close_underWorkThatDoesNotEnd_leavesTheLeaseToExpireAfterTheHold() {
-        var unused = locks.withLock(
+        var _ = locks.withLock(
                 "jobs",
                 OPTIONS.withTtl(Duration.ofMinutes(1)).heldAtLeast(Duration.ofMinutes(5)),
                 lease -> Promise.promise().future());
@@ -101,10 +101,10 @@ final class MinimumHoldTest {
 
     @Test
     void renew_withAShorterTimeToLive_isAskedForOnlyWithoutAutomaticRenewal() {
-        var unused = ((HolderLease) acquired(OPTIONS)).renewHere(1_000);
+        var _ = ((HolderLease) acquired(OPTIONS)).renewHere(1_000);
         assertThat(link.take("lock.renew").args().getLong("ttl")).isEqualTo(9_000);
 
-        unused = ((HolderLease) acquired(OPTIONS.withoutRenewal())).renewHere(1_000);
+        var _ = ((HolderLease) acquired(OPTIONS.withoutRenewal())).renewHere(1_000);
         assertThat(link.take("lock.renew").args().getLong("ttl")).isEqualTo(1_000);
     }
 
@@ -112,12 +112,12 @@ final class MinimumHoldTest {
     void downgrade_countsAsDoneUnlessItIsRefusedForCertain() {
         HolderLease lease = (HolderLease) acquired(LockOptions.defaults());
 
-        var unused = lease.downgrade();
+        var _ = lease.downgrade();
         link.take("lock.downgrade").answer().fail(formatTooOld());
         time.settle();
         assertThat(lease.isDowngraded()).isFalse();
 
-        unused = lease.downgrade();
+        var _ = lease.downgrade();
         link.fail(link.take("lock.downgrade"), ErrorCode.UNAVAILABLE);
         assertThat(lease.isDowngraded()).isTrue();
     }
@@ -127,7 +127,7 @@ final class MinimumHoldTest {
         TestVerticle verticle = new TestVerticle("Billing");
         Lease unusedLease = time.as(verticle, () -> acquired(OPTIONS.endingWithVerticle()));
 
-        var unused = verticle.stopped();
+        var _ = verticle.stopped();
 
         releaseWithAfter(30_000);
     }
@@ -137,7 +137,7 @@ final class MinimumHoldTest {
         LockRequest request = locks.request("jobs", OPTIONS);
         link.grant(link.take("lock.acquire"), 7);
 
-        var unused = request.cancel();
+        var _ = request.cancel();
 
         assertThat(link.take("lock.release").args().fieldNames()).doesNotContain("after");
     }

@@ -42,7 +42,7 @@ final class RenewalScheduleTest {
         Promise<JsonObject> response = Promise.promise();
         inFlight += leases;
         requests++;
-        var unused = time.after(delay, () -> {
+        var _ = time.after(delay, () -> {
             inFlight -= leases;
             response.complete(JsonObject.of("ttl", ttlMillis, "otherTtl", JsonArray.of(), "failed", JsonArray.of()));
         });
@@ -203,7 +203,7 @@ final class RenewalScheduleTest {
     @Test
     void holdChecks_ofABurst_shareOneRenewal() {
         for (int i = 0; i < 100; i++) {
-            var unused = link.checkHold(new LeaseKey(new LockName("l" + i), new LeaseId("a")), 60_000);
+            var _ = link.checkHold(new LeaseKey(new LockName("l" + i), new LeaseId("a")), 60_000);
         }
 
         assertThat(inFlight).isOne();

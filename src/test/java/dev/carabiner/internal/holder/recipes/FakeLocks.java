@@ -130,7 +130,7 @@ public final class FakeLocks implements Locks {
 
         @Override
         public void close() {
-            var unused = release();
+            var _ = release();
         }
 
         @Override

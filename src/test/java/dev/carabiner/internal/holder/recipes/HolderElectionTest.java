@@ -121,7 +121,7 @@ final class HolderElectionTest {
 
     @Test
     void observe_withoutEvents_looksForItselfAndWatchesAnew() {
-        Election.Observation unused = election.observe(told::add);
+        Election.Observation _ = election.observe(told::add);
         answerWatch(VACANT);
         time.passMillis(4_999);
         assertThat(link.isQuiet()).isTrue();
@@ -133,7 +133,7 @@ final class HolderElectionTest {
 
     @Test
     void observe_whereNothingCanBeWatched_looksAllTheSame() {
-        Election.Observation unused = election.observe(told::add);
+        Election.Observation _ = election.observe(told::add);
         link.fail(link.take("watch.start"), ErrorCode.TOO_MANY);
         link.answer(link.take("lock.get"), ledBy("one", 5));
         assertThat(told).containsExactly(Optional.of(new Leader("one", 5)));

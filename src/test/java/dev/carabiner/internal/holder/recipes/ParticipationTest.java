@@ -24,7 +24,7 @@ final class ParticipationTest {
         RecordedPartitions work = new RecordedPartitions();
         ManualHolder holder = new ManualHolder();
 
-        var unused = new HolderLocks(holder, new JsonLink(this::answer), "me").partitions("work", 1, work);
+        var _ = new HolderLocks(holder, new JsonLink(this::answer), "me").partitions("work", 1, work);
         holder.passMillis(100);
 
         assertThat(work.starts()).isZero();

@@ -302,7 +302,7 @@ final class SingletonVerticleTest {
         elected(1);
         Stage second = new Stage();
         TestVerticle parent = new TestVerticle("parent");
-        var unused = time.as(parent, () -> locks.deploySingleton("second", OPTIONS, second));
+        var _ = time.as(parent, () -> locks.deploySingleton("second", OPTIONS, second));
         link.grant(link.take("lock.acquire"), 2);
         second.started("child");
 
@@ -318,7 +318,7 @@ final class SingletonVerticleTest {
     @Test
     void singleton_deployedWhileTheMemberShutsDown_neverCampaigns() {
         Future<Void> begun = locks.beginToClose();
-        ScriptedLink.Asked unused = link.take("lock.acquire");
+        var _ = link.take("lock.acquire");
         link.answer(link.take("lock.cancel"), new JsonObject());
         assertThat(begun.succeeded()).isTrue();
 

@@ -69,7 +69,7 @@ final class TroubledParticipantTest {
 
     @Test
     void start_thatHangs_isNamedAfterThirtySeconds() {
-        var unused = join(1, () -> Promise.<Void>promise().future());
+        var _ = join(1, () -> Promise.<Void>promise().future());
 
         holder.passMillis(29_000);
         assertThat(warnings.with(name)).isEmpty();
@@ -82,7 +82,7 @@ final class TroubledParticipantTest {
 
     @Test
     void starts_thatAllThrow_logTwoLinesInAMinute() {
-        var unused = join(64, () -> {
+        var _ = join(64, () -> {
             throw new IllegalStateException("bug");
         });
 
@@ -93,7 +93,7 @@ final class TroubledParticipantTest {
 
     @Test
     void pause_thatCostsAllLeases_logsAFewLines() {
-        var unused = join(64, Future::succeededFuture);
+        var _ = join(64, Future::succeededFuture);
         holder.passMillis(100);
 
         holder.pauseMillis(20_000);
@@ -105,7 +105,7 @@ final class TroubledParticipantTest {
     @Test
     void place_thatTheMemberRefuses_isReported() {
         refused = "/group";
-        var unused = join(3, Future::succeededFuture);
+        var _ = join(3, Future::succeededFuture);
 
         holder.passMillis(50_000);
 
@@ -116,7 +116,7 @@ final class TroubledParticipantTest {
     @Test
     void partitions_thatTheMemberRefuses_areReportedWithCountAndCause() {
         refused = "-of-";
-        var unused = join(3, Future::succeededFuture);
+        var _ = join(3, Future::succeededFuture);
 
         holder.passMillis(60_000);
 
@@ -129,7 +129,7 @@ final class TroubledParticipantTest {
 
     @Test
     void close_thatTheStartReturns_completesAfterASecond() {
-        var unused = join(1, () -> joined.get(0).close());
+        var _ = join(1, () -> joined.get(0).close());
 
         holder.passMillis(1_500);
 
@@ -139,8 +139,7 @@ final class TroubledParticipantTest {
     @Test
     void close_thatAContinuationOfTheStartWaitsFor_completesAfterThirtySeconds() {
         Promise<Void> connected = Promise.promise();
-        var unused =
-                join(1, () -> connected.future().compose(now -> joined.get(0).close()));
+        var _ = join(1, () -> connected.future().compose(now -> joined.get(0).close()));
         holder.passMillis(100);
         connected.complete();
 
@@ -153,7 +152,7 @@ final class TroubledParticipantTest {
 
     @Test
     void renewal_ofAPlace_causesNoRead_butAMinimumHoldDoes() {
-        var unused = join(1, Future::succeededFuture);
+        var _ = join(1, Future::succeededFuture);
         holder.passMillis(100);
         ops.clear();
         JsonObject renewed = JsonObject.of("lock", "carabiner.partitions/" + name + "/group", "cause", "renewed");

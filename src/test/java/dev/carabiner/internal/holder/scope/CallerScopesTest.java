@@ -102,7 +102,7 @@ final class CallerScopesTest {
 
     @Test
     void close_withAPlainLease_keepsItForTheWorkAndTellsItsHolderBeforeTheRelease() {
-        Future<String> unused = beginWork();
+        var _ = beginWork();
         Lease plain = acquired(OPTIONS);
         List<Long> releasesWhenTold = new ArrayList<>();
         plain.lost().onSuccess(how -> releasesWhenTold.add(link.sent("lock.release", plain.leaseId())));
@@ -122,7 +122,7 @@ final class CallerScopesTest {
 
     @Test
     void close_whileWorkRuns_servesItsVerticleAloneAndUntilThatWorkEnds() {
-        Future<String> unused = beginWork();
+        var _ = beginWork();
         Future<Lease> earlier = time.as(verticle, () -> locks.acquire("earlier", OPTIONS));
         ScriptedLink.Asked unanswered = link.take("lock.acquire");
         Future<Void> closing = locks.close();
@@ -145,7 +145,7 @@ final class CallerScopesTest {
 
     @Test
     void shutdown_withdrawsTheEarlierWaitsOfAVerticleWhenItBeginsToStop() {
-        Future<Void> unused = locks.beginToClose();
+        var _ = locks.beginToClose();
         Future<Lease> earlier = time.as(verticle, () -> locks.acquire("jobs", OPTIONS));
         ScriptedLink.Asked asked = link.take("lock.acquire");
         time.passMillis(1_000);
@@ -191,7 +191,7 @@ final class CallerScopesTest {
 
     @Test
     void undeploy_withWorkThatNeverEnds_doesNotWaitAndStopsRenewingAfterTheBound() {
-        Future<String> unused = beginWork();
+        var _ = beginWork();
 
         Future<Void> undeployed = verticle.stopped();
 
@@ -243,7 +243,7 @@ final class CallerScopesTest {
         ScriptedLink.Asked asked = link.take("lock.acquire");
         asked.answer().complete(JsonObject.of("token", 7, "ttl", 3_000, "waited", 0));
 
-        Future<Void> unused = verticle.stopped();
+        var _ = verticle.stopped();
 
         confirm("lock.release");
         assertThat(code(done)).isEqualTo("unavailable");

@@ -175,7 +175,7 @@ final class LeaseSetTest {
         grant("a");
         take("lock.acquire", "b");
 
-        var unused = verticle.stopped();
+        var _ = verticle.stopped();
 
         confirmPlainly("lock.cancel", "b");
         confirmPlainly("lock.release", "a");
@@ -185,7 +185,7 @@ final class LeaseSetTest {
     @Test
     void acquireAll_whoseCallerHasNoThreadsAnyMore_releasesAll() {
         time.endThreads();
-        var unused = locks.acquireAll(List.of("a", "b"), OPTIONS.heldAtLeast(Duration.ofMinutes(1)));
+        var _ = locks.acquireAll(List.of("a", "b"), OPTIONS.heldAtLeast(Duration.ofMinutes(1)));
 
         grant("a");
         grant("b");
@@ -235,9 +235,9 @@ final class LeaseSetTest {
         Promise<LeaseSet> working = Promise.promise();
         time.run(() -> {
             for (int i = 0; i < 600; i++) {
-                var unused = locks.request("", OPTIONS); // Takes a turn, and is refused.
+                var _ = locks.request("", OPTIONS); // Takes a turn, and is refused.
             }
-            var unused = locks.withLocks(List.of("a"), OPTIONS, set -> {
+            var _ = locks.withLocks(List.of("a"), OPTIONS, set -> {
                 working.complete(set);
                 return Promise.promise().future();
             });
@@ -259,7 +259,7 @@ final class LeaseSetTest {
         time.passMillis(900);
         grant("b");
 
-        var unused = set.result().release();
+        var _ = set.result().release();
 
         assertThat(take("lock.release", "a").args().getLong("after")).isEqualTo(30_000);
     }

@@ -100,7 +100,7 @@ final class EarlyConfirmationTest {
         Future<Grant> b = queued("m2", "b");
         Future<Grant> c = queued("m3", "c");
         cluster.lose((to, message) -> to.equals("m2"));
-        Future<LockReply> unused = release();
+        var _ = release();
         cluster.time.passMillis(1_900);
 
         coordinator.redirect(key("b"), b);
@@ -114,7 +114,7 @@ final class EarlyConfirmationTest {
     void repeat_afterTheConfirmationLeft_getsTheAnswerToALaterOne() {
         Future<Grant> first = queued("m2", "b");
         cluster.delay(Duration.ofMillis(300));
-        Future<LockReply> unused = release();
+        var _ = release();
         cluster.time.passMillis(500);
 
         Future<Grant> repeat = cluster.acquire("m2", "b", 60_000);
@@ -132,7 +132,7 @@ final class EarlyConfirmationTest {
     void letGo_afterOneAnswerWasLost_findsTheLease() {
         Future<Grant> b = queued("m2", "b");
         cluster.lose((to, message) -> to.equals("m2"));
-        Future<LockReply> unused = release();
+        var _ = release();
         cluster.time.passMillis(1_900);
         cluster.loseNothing();
 

@@ -201,7 +201,7 @@ final class LockRouterTest {
     @Test
     void connectionClosed_again_isAskedAgainAfterAPause() {
         owner(1, "m1");
-        var unused = call(5_000);
+        var _ = call(5_000);
         for (int i = 0; i < 100; i++) {
             close("m1");
         }
@@ -221,7 +221,7 @@ final class LockRouterTest {
     @Test
     void connectionClosed_toAnotherMember_changesNothing() {
         owner(1, "m1");
-        var unused = call(5_000);
+        var _ = call(5_000);
         time.passMillis(100);
         close("m2");
         time.passMillis(899);
@@ -289,7 +289,7 @@ final class LockRouterTest {
     void call_ofOneTurn_ridesInOneMessage() {
         owner(1, "m1");
         for (int i = 0; i < 10; i++) {
-            Call unused = router.call(
+            Call _ = router.call(
                     CallTarget.of(0),
                     Duration.ofSeconds(1),
                     from -> new LockCommand.Get(from, LockTestCluster.LOCK),
@@ -309,7 +309,7 @@ final class LockRouterTest {
 
     private void call(CallTarget target, String name) {
         long deadlineNanos = time.nanoTime() + 60_000_000_000L;
-        var unused = router.call(new Call.Plan(
+        var _ = router.call(new Call.Plan(
                 target, from -> new LockCommand.Get(from, new LockName(name)), () -> deadlineNanos, () -> true));
         time.settle();
     }
@@ -503,7 +503,7 @@ final class LockRouterTest {
     @Test
     void moved_fromAFormerOwner_repeatsNothingAtTheNewOne() {
         owner(1, "m1");
-        var unused = call(5_000);
+        var _ = call(5_000);
         owner(2, "m2");
 
         answer(number(0), new LockReply.Moved(2));

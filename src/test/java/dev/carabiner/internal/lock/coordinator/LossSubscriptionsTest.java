@@ -43,7 +43,7 @@ final class LossSubscriptionsTest {
         LossSubscriptions.Holder other = holder("other");
         acquireToClose(holder, A);
         long repeat = holder.onRequest(A);
-        long unused = other.onRequest(A);
+        var _ = other.onRequest(A);
         holder.granted(A, repeat, SEVEN, 10_000, true);
         assertThat(holder.leave()).isEmpty();
     }
@@ -84,7 +84,7 @@ final class LossSubscriptionsTest {
     void leave_afterManyOthersHaveAsked_sparesTheLease() {
         acquireToClose(holder, A);
         for (int i = 0; i < 100; i++) {
-            long unused = holder("other").onRequest(A);
+            var _ = holder("other").onRequest(A);
         }
         time.passMillis(10_000);
         assertThat(holder.leave()).isEmpty();

@@ -54,7 +54,7 @@ public final class RouterQueue {
                 () -> 0);
         Stream.concat(LeaseOp.fillers(LeaseOp.ACQUIRE, LockRouter.WINDOW_FACTOR).stream(), arrivals.stream())
                 .forEach(request -> {
-                    Call unused = router.call(target(request), Duration.ofSeconds(2), request::command, () -> true);
+                    Call _ = router.call(target(request), Duration.ofSeconds(2), request::command, () -> true);
                 });
         time.settle();
         for (int i = 0; i < sent.size(); i++) {

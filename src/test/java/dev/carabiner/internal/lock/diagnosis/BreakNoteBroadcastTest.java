@@ -43,7 +43,7 @@ final class BreakNoteBroadcastTest {
 
     private void breakAt(String id, FencingToken token, String reason) {
         LockMember member = cluster.member(id);
-        var unused = cluster.now(new LockOperations(member, cluster.ringOf(id))
+        var _ = cluster.now(new LockOperations(member, cluster.ringOf(id))
                 .breakLeases(new BreakArgs(LockTestCluster.LOCK, Optional.empty(), List.of(token), reason))
                 .onSuccess(broken -> member.diagnosis().notes().announce(broken, new BreakNote("ops", "bus", reason))));
     }

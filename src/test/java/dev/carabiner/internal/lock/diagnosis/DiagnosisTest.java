@@ -156,7 +156,7 @@ final class DiagnosisTest {
     @Test
     void oldestWait_leavesOutStandbys() {
         for (String lock : List.of("election/e", "a")) {
-            var unused = hold(lock, "alice");
+            var _ = hold(lock, "alice");
             await("m2", request(lock, "bob", ""), List.of());
             cluster.time.passMillis(3_000);
         }

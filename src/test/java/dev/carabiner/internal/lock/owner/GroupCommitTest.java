@@ -51,7 +51,7 @@ final class GroupCommitTest {
 
         private Future<Void> commit() {
             Promise<Void> done = Promise.promise();
-            var unused = time.after(Duration.ofMillis(commitMillis), done::complete);
+            var _ = time.after(Duration.ofMillis(commitMillis), done::complete);
             return done.future();
         }
     }

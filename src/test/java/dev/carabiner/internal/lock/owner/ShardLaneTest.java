@@ -140,7 +140,7 @@ final class ShardLaneTest {
         cluster.ring(1, List.of("m1"), List.of());
         cluster.time.passMillis(1_000);
         for (int i = 0; i < 8; i++) {
-            var unused = large.equals("writes")
+            var _ = large.equals("writes")
                     ? share(cluster, "large" + i)
                     : cluster.call("m1", from -> new LockCommand.Get(from, LockTestCluster.LOCK));
         }

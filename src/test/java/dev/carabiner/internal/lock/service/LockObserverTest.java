@@ -112,7 +112,7 @@ final class LockObserverTest {
     @Test
     void look_isARead() {
         told.clear();
-        var unused = cluster.call("m1", from -> new LockCommand.Get(from, LockTestCluster.LOCK));
+        var _ = cluster.call("m1", from -> new LockCommand.Get(from, LockTestCluster.LOCK));
         cluster.time.passMillis(100);
         assertThat(told).containsExactly("READ 1");
     }
@@ -177,7 +177,7 @@ final class LockObserverTest {
         cluster.register.beforeNextWrite(() -> cluster.register.overwrite(new ShardState(
                 now.epoch() + 1, Optional.of("stranger"), "s:1", now.lastToken(), now.leases(), Map.of())));
         told.clear();
-        var unused = cluster.acquire("m1", "a", 0);
+        var _ = cluster.acquire("m1", "a", 0);
         cluster.time.passMillis(100);
         assertThat(told).contains("commit lost", "shard lost").doesNotContain("indeterminate");
     }

@@ -116,7 +116,7 @@ public final class LockTestCluster {
         if (lost.test(to, message) || !members.containsKey(to)) {
             return;
         }
-        Timers.Timer unused = time.after(delay, () -> arrive(to, message));
+        Timers.Timer _ = time.after(delay, () -> arrive(to, message));
     }
 
     private void arrive(String to, MemberMessage message) {

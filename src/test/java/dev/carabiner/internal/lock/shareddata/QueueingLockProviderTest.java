@@ -73,14 +73,14 @@ final class QueueingLockProviderTest {
         start.complete((lock, waitMillis, gone) -> {
             // "b" and "c" come while the service starts, and "d" once it serves, before "c" is passed on.
             if (lock.value().equals("a")) {
-                var unused = Future.all(locks.acquire("b", LONG), locks.acquire("c", LONG));
+                var _ = Future.all(locks.acquire("b", LONG), locks.acquire("c", LONG));
             } else if (lock.value().equals("b")) {
-                var unused = locks.acquire("d", LONG);
+                var _ = locks.acquire("d", LONG);
             }
             asked.add(lock.value());
             return Promise.<Lock>promise().future();
         });
-        var unused = locks.acquire("a", LONG);
+        var _ = locks.acquire("a", LONG);
 
         for (String expected : List.of("a", "b", "c", "d")) {
             assertThat(asked.poll(10, TimeUnit.SECONDS)).isEqualTo(expected);
@@ -90,7 +90,7 @@ final class QueueingLockProviderTest {
     @Test
     void acquire_duringTheStart_keepsItsWholeTimeout() throws Exception {
         Promise<Long> forwardedMillis = Promise.promise();
-        var unused = locks.acquire("a", LONG);
+        var _ = locks.acquire("a", LONG);
         vertx.timer(200).await(10, TimeUnit.SECONDS);
 
         long startedNanos = System.nanoTime();

@@ -11,7 +11,6 @@ import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.lock.rules.Refusal;
 import dev.carabiner.internal.lock.service.LockTestCluster;
 import dev.carabiner.internal.operations.CoordinatorLink;
-import dev.carabiner.internal.ports.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.shareddata.Lock;
@@ -41,7 +40,7 @@ final class SharedDataLocksTest {
     }
 
     private void soon(Runnable task) {
-        Timers.Timer unused = cluster.time.after(Duration.ZERO, task);
+        var _ = cluster.time.after(Duration.ZERO, task);
     }
 
     private Lock lock() {
