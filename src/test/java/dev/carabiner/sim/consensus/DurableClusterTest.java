@@ -185,7 +185,7 @@ class DurableClusterTest {
     void leader_whenAllDisksBecomeSlow_staysAlsoThroughASeal() {
         PowerHosts hosts = start(3, 3);
         Incarnation first = leader(hosts);
-        hosts.all().forEach(host -> host.disk.delaySyncs(Duration.ofMillis(700)));
+        hosts.all().forEach(host -> host.disk.delaySyncs(Duration.ofMillis(1_100)));
         for (int step = 0; step < 100; step++) {
             scheduler.runFor(Duration.ofMillis(100));
             assertThat(first.consensus().isLeader()).isTrue();
@@ -195,10 +195,11 @@ class DurableClusterTest {
         first.context.run(() -> {
             var _ = first.consensus().seal(sealed.voters(), first.voter);
         });
-        scheduler.runFor(Duration.ofSeconds(7));
+        scheduler.runFor(Duration.ofSeconds(10));
 
         assertThat(first.consensus().generation().orElseThrow().number()).isGreaterThan(sealed.number());
         assertThat(first.consensus().isLeader()).isTrue();
+        assertThat(hosts.history().lastElectedTerm()).as("one election").isEqualTo(1);
     }
 
     @Test

@@ -63,6 +63,7 @@ final class PowerHistory implements ConsensusListener {
     private Optional<VacancyCheck> vacancies = Optional.empty();
     private boolean forked;
     private long convergedNanos;
+    private int lastElectedTerm;
     private final Map<String, Generation> lostToForks = new TreeMap<>();
     private Optional<Ambush> ambush = Optional.empty();
 
@@ -278,10 +279,15 @@ final class PowerHistory implements ConsensusListener {
         reaches(Moment.GENERATION);
     }
 
+    int lastElectedTerm() {
+        return lastElectedTerm;
+    }
+
     @Override
     public void onElected(String member, Generation generation, int term) {
         scheduler.note(member + " leads " + generation.number() + " in term " + term);
         isFirstOrSame(List.of(generation, term), member);
+        lastElectedTerm = term;
         reaches(Moment.LEADER);
     }
 

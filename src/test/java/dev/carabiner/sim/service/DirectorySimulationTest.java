@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @ExtendWith(Hushed.class)
 class DirectorySimulationTest {
-    private static final SeedRange SEEDS = SeedRange.of(10, 100);
+    private static final SeedRange SEEDS = SeedRange.of(20, 100);
 
     @Test
     @Tag("seeded")
