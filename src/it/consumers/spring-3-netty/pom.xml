@@ -14,6 +14,6 @@
   <packaging>pom</packaging>
 
   <properties>
-    <netty.version>4.2.20.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
   </properties>
 </project>

@@ -43,7 +43,7 @@ public final class TestJvm {
     public static List<String> java(String classPath) {
         List<String> words = java();
         if (classPath.startsWith(program())) {
-            words.addAll(archiveFlag());
+            words.addAll(archiveFlags());
         }
         words.addAll(List.of("-cp", classPath));
         return words;
@@ -60,10 +60,13 @@ public final class TestJvm {
         return program() + File.pathSeparator + System.getProperty("java.class.path");
     }
 
-    /** Returns the flag, if any, for a JVM whose class path begins with {@code carabiner.jar}. */
-    public static List<String> archiveFlag() {
-        return ARCHIVE.map(archive -> "-XX:SharedArchiveFile=" + archive).stream()
-                .toList();
+    /**
+     * Returns the flags, if any, for a JVM whose class path begins with {@code carabiner.jar}. With
+     * {@code --add-opens}, Java uses only the classes of the archive, and would say so on standard output.
+     */
+    public static List<String> archiveFlags() {
+        return ARCHIVE.map(archive -> List.of("-XX:SharedArchiveFile=" + archive, "-Xlog:cds=off"))
+                .orElse(List.of());
     }
 
     private static List<String> ownFlags(String prefix) {

@@ -16,7 +16,9 @@ record MavenRun(int status, String output) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("maven.home"), "bin", "mvn").toString(),
                 "--batch-mode",
-                "--no-transfer-progress"));
+                "--no-transfer-progress",
+                // Or Maven warns of each repository that offers no list of its prefixes to this network.
+                "-Daether.remoteRepositoryFilter.prefixes=false"));
         command.addAll(arguments);
         Path output = Files.createTempFile(project, "maven", ".log");
         ProcessBuilder builder = new ProcessBuilder(command)

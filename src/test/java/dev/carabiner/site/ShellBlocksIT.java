@@ -107,7 +107,7 @@ final class ShellBlocksIT {
         shell.environment()
                 .put(
                         "JAVA_TOOL_OPTIONS",
-                        Stream.concat(TestJvm.tuning().stream(), TestJvm.archiveFlag().stream())
+                        Stream.concat(TestJvm.tuning().stream(), TestJvm.archiveFlags().stream())
                                 .map(flag -> "'" + flag + "'")
                                 .collect(Collectors.joining(" ")));
         Process process = shell.start();

@@ -51,9 +51,9 @@ public final class LibraryVersions {
      */
     private static Optional<String> nettyTooOld() {
         try {
-            Class<?> unusedClass = IoHandler.class;
+            var _ = IoHandler.class;
             if (!VERTX.isEmpty() && !VERTX.startsWith("5.1.")) {
-                Object unusedField = HttpHeaderNames.class.getField("ACCEPT_QUERY");
+                var _ = HttpHeaderNames.class.getField("ACCEPT_QUERY");
             }
             return Optional.empty();
         } catch (NoClassDefFoundError missing) {
@@ -77,7 +77,7 @@ public final class LibraryVersions {
     private static Optional<String> netty(String expected) {
         Version found = Version.identify().get("netty-transport");
         return Optional.of("Netty: " + (found == null ? "an older one" : found.artifactVersion()) + " (expected: "
-                + expected + ", set the property netty.version to 4.2.20.Final)");
+                + expected + ", set the property netty.version to 4.2.22.Final)");
     }
 
     private static String vertxVersion() {

@@ -81,7 +81,7 @@ final class MemberCommand {
         words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         words.addAll(List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError"));
         words.addAll(JVM_FLAGS);
-        words.addAll(TestJvm.archiveFlag());
+        words.addAll(TestJvm.archiveFlags());
         words.addAll(flags);
         words.add("-Djava.util.logging.config.file=" + directory.resolve("logging.properties"));
         words.add("-Dcom.hazelcast.clock.impl=" + SteeredClock.class.getName());
