@@ -60,7 +60,8 @@ public final class ExactCommand {
     public static String reason(String program, IOException failure) {
         Throwable system = failure.getCause() == null ? failure : failure.getCause();
         return TextTable.printable(program) + ": "
-                + String.valueOf(system.getMessage()).replaceFirst("^error=\\d+, ", "") + " (expected: a program)";
+                + String.valueOf(system.getMessage()).replaceFirst(".*error: \\d+ \\((.*)\\)\\s*", "$1")
+                + " (expected: a program)";
     }
 
     /** Writes all but printable ASCII as {@code \0nnn}, as {@code printf %b} reads it. */
