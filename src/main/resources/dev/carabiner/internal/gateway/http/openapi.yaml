@@ -517,7 +517,7 @@ paths:
                   lock: {$ref: '#/components/schemas/LockName'}
                   leaseId: {$ref: '#/components/schemas/LeaseId'}
                   token: {$ref: '#/components/schemas/Token'}
-                  released: {type: boolean, const: true}
+                  released: {type: boolean, description: Always true.}
               examples:
                 released:
                   value: {lock: orders/42, leaseId: billing-7/0193, token: 1843772417835009, released: true}
@@ -1106,7 +1106,7 @@ paths:
                 required: [name, drained]
                 properties:
                   name: {$ref: '#/components/schemas/MemberName'}
-                  drained: {type: boolean, const: true}
+                  drained: {type: boolean, description: Always true.}
               examples:
                 drained: {value: {name: node-3, drained: true}}
         '400': {$ref: '#/components/responses/BadRequest'}
