@@ -73,7 +73,7 @@ final class JobLock extends AbstractSimpleLock {
         }
     }
 
-    /** Retries until {@code lost}, because {@code KeepAliveLockProvider} stops at one failure. */
+    /** Retries until {@code lost}, because {@code KeepAliveLockProvider} may stop at one failure. */
     private void renewWhileHeld(Duration ttl) throws InterruptedException {
         while (true) {
             try {

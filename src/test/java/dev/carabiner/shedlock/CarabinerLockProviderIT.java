@@ -181,9 +181,9 @@ final class CarabinerLockProviderIT {
         List<Runnable> turns = new ArrayList<>();
         ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1) {
             @Override
-            public ScheduledFuture<?> scheduleAtFixedRate(Runnable turn, long delay, long period, TimeUnit unit) {
+            public ScheduledFuture<?> schedule(Runnable turn, long delay, TimeUnit unit) {
                 turns.add(turn);
-                return super.scheduleAtFixedRate(turn, delay, period, unit);
+                return super.schedule(turn, delay, unit);
             }
         };
         try {
@@ -193,7 +193,7 @@ final class CarabinerLockProviderIT {
             for (int turn = 0; turn < 2; turn++) {
                 awaitUntil("an older lease", () -> left().compareTo(LONG.minusMillis(200)) < 0);
                 long began = System.nanoTime();
-                turns.get(0).run();
+                turns.getLast().run();
                 assertThat(left().plusNanos(System.nanoTime() - began)).isGreaterThan(LONG.minusMillis(100));
             }
             lock.unlock();

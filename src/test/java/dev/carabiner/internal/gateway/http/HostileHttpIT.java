@@ -77,7 +77,7 @@ class HostileHttpIT {
                 "Content-Length: +33~ | 400",
                 "Content-Length: -1~ | 400",
                 "Content-Length: 0x21~ | 400",
-                "X: a\rTransfer-Encoding: chunked~ | 400",
+                "`X: a\rTransfer-Encoding: chunked~` | 400",
                 "X: a\0b~ | 400"
             })
     void requestWithAnAmbiguousEnd_isTheLastOneThatIsLookedAt(String headers, int status) throws IOException {
