@@ -10,8 +10,8 @@ import java.util.concurrent.CountDownLatch;
  * Lets the other tasks of a verticle with virtual threads run while one of them waits. Vert.x runs
  * only one of them at a time, and another task may hold the lock that this one waits for.
  *
- * <p>{@code Future.await()} does that too, but an interrupt makes it return while the task is still
- * suspended. Vert.x later resumes the task that has ended, and the verticle never runs again.
+ * <p>{@code Future.await()} does that too, but after an interrupt Vert.x may resume a task that has
+ * ended, and the verticle never runs again.
  */
 public final class TaskSuspension {
     private TaskSuspension() {}
@@ -35,18 +35,20 @@ public final class TaskSuspension {
             wait.run();
             return;
         }
-        CountDownLatch resumed = execution.trySuspend();
+        boolean suspended = execution.trySuspend() != null;
         wait.run();
-        if (resumed != null) { // Otherwise the verticle has ended.
-            resume(execution);
+        if (suspended) { // Otherwise the verticle has ended.
+            // Not the latch of Vert.x: an interrupted wait for that one resumes the task a second time.
+            CountDownLatch resumed = new CountDownLatch(1);
+            resume(execution, resumed::countDown);
             await(resumed, context);
         }
     }
 
     /** Uses reflection, because the return type differs between versions of Vert.x 5.1. */
-    private static void resume(WorkerExecutor.Execution execution) {
+    private static void resume(WorkerExecutor.Execution execution, Runnable onResumed) {
         try {
-            WorkerExecutor.Execution.class.getMethod("resume").invoke(execution);
+            WorkerExecutor.Execution.class.getMethod("resume", Runnable.class).invoke(execution, onResumed);
         } catch (ReflectiveOperationException unknown) {
             throw new LinkageError("this version of Vert.x cannot resume a task", unknown);
         }
