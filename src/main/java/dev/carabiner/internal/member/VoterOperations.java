@@ -55,12 +55,10 @@ record VoterOperations(
     @Override
     public Future<ClusterDocument> get() {
         RaftStatus status = cluster.raftStatus();
-        return names(status).compose(name -> {
-            ClusterDocument.Raft raft = raftDocument(status, name);
-            return ring.get()
-                    .map(view -> Future.succeededFuture(document(view.members().size(), raft, view.format())))
-                    .orElseGet(() -> askMesh(mesh -> document(0, raft, mesh.format())));
-        });
+        ClusterDocument.Raft raft = raftDocument(status, names(status, ring.get()));
+        return ring.get()
+                .map(view -> Future.succeededFuture(document(view.members().size(), raft, view.format())))
+                .orElseGet(() -> askMesh(mesh -> document(0, raft, mesh.format())));
     }
 
     @Override
@@ -71,13 +69,13 @@ record VoterOperations(
         List<String> candidates = status.survivors().isEmpty()
                 ? voters(status)
                 : status.survivors().stream().map(RaftStatus.Survivor::id).toList();
-        return names(status)
-                .compose(name -> candidates.stream()
-                        .filter(id -> name.apply(id).equals(args.member()))
-                        .findFirst()
-                        .map(id -> cluster.registers().beginAnew(id).recover(failure -> naming(asked, failure)))
-                        .orElseGet(() -> Future.failedFuture(new OperationFailure(
-                                ErrorCode.NOT_FOUND, asked + " (expected: " + expected(status, name) + ")"))));
+        UnaryOperator<String> name = names(status, ring.get());
+        return candidates.stream()
+                .filter(id -> name.apply(id).equals(args.member()))
+                .findFirst()
+                .map(id -> cluster.registers().beginAnew(id).recover(failure -> naming(asked, failure)))
+                .orElseGet(() -> Future.failedFuture(new OperationFailure(
+                        ErrorCode.NOT_FOUND, asked + " (expected: " + expected(status, name) + ")")));
     }
 
     private <T> Future<T> askMesh(Function<Mesh, T> question) {
@@ -125,24 +123,17 @@ record VoterOperations(
                 .toList();
     }
 
-    /**
-     * A voter that has resumed from its data directory enters the ring only once there is a quorum, so
-     * its hello has to name it. A voter that is not connected either goes by its id.
-     */
-    private Future<UnaryOperator<String>> names(RaftStatus status) {
+    /** Names members by their ids. The status names its voters, which may have left the ring or not yet entered it. */
+    static UnaryOperator<String> names(RaftStatus status, Optional<RingView> ring) {
         Map<String, String> names = new HashMap<>();
-        names.put(cluster.memberId(), cluster.memberName());
-        ring.get().ifPresent(view -> view.members().forEach(member -> names.put(member.id(), member.name())));
-        status.survivors().forEach(survivor -> names.put(survivor.id(), survivor.name()));
-        UnaryOperator<String> name = id -> names.getOrDefault(id, id);
-        List<String> voters = voters(status);
-        if (names.keySet().containsAll(voters)) {
-            return Future.succeededFuture(name);
-        }
-        return askMesh(mesh -> {
-            voters.forEach(id -> mesh.helloOf(id).ifPresent(hello -> names.putIfAbsent(id, hello.name())));
-            return name;
+        ring.ifPresent(view -> view.members().forEach(member -> names.put(member.id(), member.name())));
+        status.group().ifPresent(group -> {
+            for (int i = 0; i < group.voters().size(); i++) {
+                names.put(group.voters().get(i), group.names().get(i));
+            }
         });
+        status.survivors().forEach(survivor -> names.put(survivor.id(), survivor.name()));
+        return id -> names.getOrDefault(id, id);
     }
 
     private ClusterDocument.Raft raftDocument(RaftStatus status, UnaryOperator<String> name) {
