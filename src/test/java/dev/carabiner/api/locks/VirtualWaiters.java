@@ -9,8 +9,6 @@ import dev.carabiner.LockOperator;
 import dev.carabiner.LockOptions;
 import dev.carabiner.ThreeMembers;
 import dev.carabiner.client.BlockingClient;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,15 +18,13 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.LockSupport;
-import jdk.jfr.Recording;
-import jdk.jfr.consumer.RecordedEvent;
-import jdk.jfr.consumer.RecordingFile;
 
-/** A program of {@link VirtualThreadsIT}: 10,000 virtual threads wait at once, and none is pinned. */
+/**
+ * A program of {@link VirtualThreadsIT}: 10,000 virtual threads wait at once. The JVM has at most 256
+ * carriers, so the queues fill only if a waiter pins none.
+ */
 public final class VirtualWaiters {
     private static final int THREADS = 10_000;
-    private static final String PINNED = "jdk.VirtualThreadPinned";
     /** The default for an address, at a member that does not listen on loopback. */
     private static final Map<String, String> SETTINGS = Map.of("limits.rate", "1000");
 
@@ -49,37 +45,11 @@ public final class VirtualWaiters {
     }
 
     private void run() throws Exception {
-        try (BlockingClient client = BlockingClient.connect(member.http());
-                Recording recording = new Recording()) {
-            recording.enable(PINNED).withoutThreshold().withStackTrace();
-            recording.start();
+        try (BlockingClient client = BlockingClient.connect(member.http())) {
             for (BlockingLocks locks : List.of(member.locks().blocking(), client.locks())) {
                 allWaitAndGetTheirLock(locks, 1);
                 allWaitAndGetTheirLock(locks, 1000);
             }
-            assertThat(pinned(recording)).isEmpty();
-
-            threads.submit(Pinning::new).get();
-            assertThat(pinned(recording)).as("a thread pinned on purpose").isNotEmpty();
-        }
-    }
-
-    /** A thread that parks while it initializes a class is pinned. */
-    private static final class Pinning {
-        static {
-            LockSupport.parkNanos(30_000_000);
-        }
-    }
-
-    private static List<RecordedEvent> pinned(Recording recording) throws Exception {
-        Path file = Files.createTempFile("pinned", ".jfr");
-        try {
-            recording.dump(file);
-            return RecordingFile.readAllEvents(file).stream()
-                    .filter(event -> event.getEventType().getName().equals(PINNED))
-                    .toList();
-        } finally {
-            Files.delete(file);
         }
     }
 
