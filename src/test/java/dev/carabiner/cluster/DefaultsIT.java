@@ -116,15 +116,15 @@ final class DefaultsIT {
         assertThat(refusalOf(node(otherHome, withOwnDirectory))).contains("does not respond");
         assertThat(HttpMember.errorCode(at(other).post("free", "acquire", "yours")))
                 .isEqualTo("unavailable");
+        ChildProcess drain = kept(ChildProcess.start(
+                folder, Map.of(), "drain", "node-1", "--url", at(other).url()));
+        assertThat(refusalOf(drain)).contains("the only voter cannot be drained");
         voter.signal("CONT");
 
         assertKept(voter, 2);
         assertThat(HttpMember.errorCode(HttpMember.settled(() -> at(voter).tryAcquire("short", shorterThanThePause))))
                 .isEqualTo("held");
         assertThat(refusalOf(node(otherHome, withOwnDirectory))).contains("node-1 is the only voter");
-        ChildProcess drain = kept(ChildProcess.start(
-                folder, Map.of(), "drain", "node-1", "--url", at(other).url()));
-        assertThat(refusalOf(drain)).contains("the only voter cannot be drained");
         stop(voter);
         assertThat(voter.err()).noneMatch(line -> line.contains("leaving while still a voter"));
     }

@@ -271,8 +271,7 @@ public final class MemberService {
                     cluster.mesh(),
                     cluster.registers()::distances);
             return shutdown.deploy(locks).compose(locksHere -> {
-                MemberDrain drain =
-                        new MemberDrain(vertx, ring, memberId, options.cluster().isOnlyVoter(), this::drainSelf);
+                MemberDrain drain = new MemberDrain(vertx, ring, memberId, cluster::raftStatus, this::drainSelf);
                 MemberLeave leave =
                         new MemberLeave(vertx, cluster, membership, locks, List.of(locksHere, membershipHere));
                 ring.onChange(leave::ringChanged);

@@ -4,6 +4,7 @@ import dev.carabiner.ErrorCode;
 import dev.carabiner.Member;
 import dev.carabiner.MemberState;
 import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.ports.RaftStatus;
 import dev.carabiner.internal.ports.RingView;
 import dev.carabiner.internal.ports.SharedRing;
 import dev.carabiner.internal.protocol.DrainArgs;
@@ -39,7 +40,7 @@ public final class MemberDrain {
     private final Vertx vertx;
     private final SharedRing ring;
     private final String memberId;
-    private final boolean onlyVoter;
+    private final Supplier<RaftStatus> voters;
     private final Supplier<Future<Void>> leaving;
     private final MessageConsumer<Object> consumer;
 
@@ -48,11 +49,15 @@ public final class MemberDrain {
      *     shards
      */
     public MemberDrain(
-            Vertx vertx, SharedRing ring, String memberId, boolean onlyVoter, Supplier<Future<Void>> leaving) {
+            Vertx vertx,
+            SharedRing ring,
+            String memberId,
+            Supplier<RaftStatus> voters,
+            Supplier<Future<Void>> leaving) {
         this.vertx = vertx;
         this.ring = ring;
         this.memberId = memberId;
-        this.onlyVoter = onlyVoter;
+        this.voters = voters;
         this.leaving = leaving;
         this.consumer = vertx.eventBus().consumer(ADDRESS + memberId);
         consumer.handler(request ->
@@ -72,6 +77,10 @@ public final class MemberDrain {
 
     /** Drains the named member, which may be this one. */
     Future<JsonObject> drain(DrainArgs args) {
+        // Not left to the target, which may be out of reach: the caller would read that it may be leaving.
+        if (voters.get().isOnlyVoter(args.name())) {
+            return refusal("the only voter");
+        }
         JsonObject result = new JsonObject().put("name", args.name()).put("drained", true);
         // Refresh the ring: the target may have joined or left a moment ago.
         return freshRing()
@@ -131,7 +140,7 @@ public final class MemberDrain {
         // Refresh the ring here too: other members may have joined or left a moment ago.
         return freshRing()
                 .otherwise(noResponse -> ring.view())
-                .compose(view -> onlyVoter || isLast(view) ? refused() : leave());
+                .compose(view -> isLast(view) ? refusal("the last active member") : leave());
     }
 
     private boolean isLast(RingView view) {
@@ -139,11 +148,10 @@ public final class MemberDrain {
                 .noneMatch(other -> !other.id().equals(memberId) && other.state() == MemberState.ACTIVE);
     }
 
-    private Future<Void> refused() {
+    private static <T> Future<T> refusal(String target) {
         return Future.failedFuture(new OperationFailure(
                 ErrorCode.CONFLICT,
-                (onlyVoter ? "the only voter" : "the last active member")
-                        + " cannot be drained, because no other member could take over"
+                target + " cannot be drained, because no other member could take over"
                         + " (expected: another member; to stop the whole cluster, stop its processes)"));
     }
 

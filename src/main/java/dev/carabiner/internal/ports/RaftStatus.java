@@ -87,6 +87,11 @@ public record RaftStatus(
      */
     public record Survivor(String id, String name) {}
 
+    /** Whether the cluster is to have one voter, and the named member is that one. */
+    public boolean isOnlyVoter(String name) {
+        return required == 1 && group.filter(own -> own.names().contains(name)).isPresent();
+    }
+
     /** Whether too many voters are missing for any read or write. */
     public boolean isLost() {
         return state == State.LOST || state == State.PARKED;
