@@ -40,6 +40,7 @@ import dev.carabiner.internal.lock.service.LockMember;
 import dev.carabiner.internal.lock.shareddata.QueueingLockProvider;
 import dev.carabiner.internal.member.GracefulShutdown;
 import dev.carabiner.internal.operations.CoordinatorLink;
+import io.vertx.core.Future;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -362,6 +363,20 @@ final class ArchitectureTest {
                                     "io.vertx.*\\.(toJsonObject|toJsonArray|toJsonValue|asJsonObject|json)\\(.*",
                                     "java.lang.String.to(Lower|Upper)Case\\(\\)")
                             .anyMatch(access.getTarget().getFullName()::matches)));
+
+    /**
+     * The steps of a join complete on other threads. If that happens just after {@code onSuccess}, its
+     * handler is queued, and the next step overtakes it.
+     */
+    @ArchTest
+    static final ArchRule STEPS_OF_A_JOIN_CANNOT_OVERTAKE_EACH_OTHER = noClasses()
+            .that()
+            .resideInAPackage(ROOT + ".internal.hazelcast")
+            .should()
+            .accessTargetWhere(describe(
+                    "is onSuccess, in a method that returns a future",
+                    access -> access.getTarget().getName().equals("onSuccess")
+                            && access.getOrigin().getRawReturnType().isEquivalentTo(Future.class)));
 
     /** A member in an application changes nothing that belongs to the whole JVM, but for the logs of its libraries. */
     @ArchTest

@@ -76,8 +76,10 @@ final class MemberLifecycle {
                 .compose(opened -> setup.meshDiscovers() ? joinMeshFirst() : joinHazelcastFirst())
                 .compose(joined ->
                         registers.map(MemberRegisters::refuseVoterInMemory).orElseGet(Future::succeededFuture))
-                .onSuccess(here -> tellHazelcastAddress())
-                .compose(published -> admit())
+                .compose(here -> {
+                    tellHazelcastAddress();
+                    return admit();
+                })
                 .recover(failure ->
                         closeMesh().transform(closed -> terminate()).transform(ended -> Future.failedFuture(failure)));
     }
@@ -86,14 +88,13 @@ final class MemberLifecycle {
         if (setup.remote().isPresent()) {
             return Future.succeededFuture();
         }
-        return DataDirectory.open(vertx, clusterName(), setup.options())
-                .onSuccess(opened -> {
-                    directory = opened;
-                    newDirectory = opened.filter(own -> !own.resumes()).isPresent();
-                    opened.filter(own -> setup.options().cluster().isOnlyVoter())
-                            .ifPresent(own -> setup.declareOnlyVoter(own.id()));
-                })
-                .mapEmpty();
+        return DataDirectory.open(vertx, clusterName(), setup.options()).compose(opened -> {
+            directory = opened;
+            newDirectory = opened.filter(own -> !own.resumes()).isPresent();
+            opened.filter(own -> setup.options().cluster().isOnlyVoter())
+                    .ifPresent(own -> setup.declareOnlyVoter(own.id()));
+            return Future.succeededFuture();
+        });
     }
 
     private String clusterName() {
@@ -196,13 +197,17 @@ final class MemberLifecycle {
 
     private Future<Void> openRemote(RemoteSettings settings) {
         return RemoteCluster.open(vertx, settings, new PublishedChoices(new NodeMetadata(manager)))
-                .onSuccess(opened -> {
-                    manager.locks().handIn(opened.newLockProvider());
-                    remote = Optional.of(opened);
-                    joinedCluster.orElseThrow().onMerged(opened::onMerged);
-                    stopped.future().onSuccess(stop -> opened.stop(stop.reason()));
-                })
-                .mapEmpty();
+                .compose(opened -> {
+                    serveFrom(opened);
+                    return Future.succeededFuture();
+                });
+    }
+
+    private void serveFrom(RemoteCluster opened) {
+        manager.locks().handIn(opened.newLockProvider());
+        remote = Optional.of(opened);
+        joinedCluster.orElseThrow().onMerged(opened::onMerged);
+        stopped.future().onSuccess(stop -> opened.stop(stop.reason()));
     }
 
     private Future<Void> closeMesh() {
@@ -286,7 +291,7 @@ final class MemberLifecycle {
                 .compose(first -> setup.ownEntry().check(vertx))
                 .map(checked -> new MemberRegisters.Self(manager.memberId(), mesh.name(), takeDirectory()))
                 .compose(self -> MemberRegisters.open(vertx, mesh.get(), self, loopback, setup.options()))
-                .onSuccess(opened -> registers = Optional.of(opened))
+                .map(opened -> registers = Optional.of(opened))
                 .mapEmpty();
     }
 

@@ -104,11 +104,11 @@ final class MemberMesh {
                                 ? "cluster.host: " + host + " (expected: an address, or a name that resolves here)"
                                 : "cluster.meshPort: " + port.number() + " (expected: a free port on " + host + ")",
                         failure)))
-                .onSuccess(opened -> {
+                .compose(opened -> {
                     address = Optional.of(opened.address());
                     open = Optional.of(opened);
-                })
-                .mapEmpty();
+                    return Future.succeededFuture();
+                });
     }
 
     /**

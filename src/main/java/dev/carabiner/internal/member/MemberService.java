@@ -291,13 +291,14 @@ public final class MemberService {
                 Context listenerContext = Contexts.create(vertx);
                 Runnable forget = cluster.registers()
                         .onChange(() -> listenerContext.runOnContext(now -> membership.membersChanged()));
-                return membership
-                        .join()
-                        .onSuccess(in -> begin(here, ring, messaging))
-                        .onFailure(out -> {
-                            forget.run();
-                            var _ = drain.close();
-                        });
+                return membership.join().andThen(outcome -> {
+                    if (outcome.succeeded()) {
+                        begin(here, ring, messaging);
+                    } else {
+                        forget.run();
+                        var _ = drain.close();
+                    }
+                });
             });
         });
     }

@@ -375,11 +375,11 @@ public final class Mesh implements MeshAccess {
     public Future<Void> updateTls(MeshSettings.Sockets sockets) {
         return server.updateSSLOptions(sockets.server().getSslOptions())
                 .compose(updated -> client.updateSSLOptions(sockets.client().getSslOptions()))
-                .onSuccess(updated -> {
+                .compose(updated -> {
                     certificates = sockets.certificates();
                     recheckCertificates(connections.all().iterator());
-                })
-                .mapEmpty();
+                    return Future.succeededFuture();
+                });
     }
 
     private void recheckCertificates(Iterator<MeshConnection> rest) {

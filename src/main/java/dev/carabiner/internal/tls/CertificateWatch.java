@@ -107,7 +107,7 @@ public final class CertificateWatch {
     }
 
     private Future<?> take(List<byte[]> contents) {
-        return isTaken(contents) ? Future.succeededFuture() : judge(contents).onSuccess(usable -> taken = contents);
+        return isTaken(contents) ? Future.succeededFuture() : judge(contents).map(usable -> taken = contents);
     }
 
     private Future<?> judge(List<byte[]> contents) {
@@ -120,11 +120,12 @@ public final class CertificateWatch {
         if (fresh.isSameAs(identity)) {
             return Future.succeededFuture();
         }
-        return user.apply(fresh).onSuccess(used -> {
+        return user.apply(fresh).compose(used -> {
             identity = fresh;
             publish();
             reminded = Optional.empty();
             LOG.log(Level.INFO, "new certificate in use: {0}", fresh);
+            return Future.succeededFuture();
         });
     }
 

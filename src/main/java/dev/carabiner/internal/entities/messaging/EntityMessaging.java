@@ -167,11 +167,15 @@ public final class EntityMessaging implements Entities {
     private record Hosting(Context context, EntityHost host, Partitions partitions, Runnable freeAddress)
             implements Closeable {
         Future<Void> ready() {
-            return partitions.ready().onFailure(refused -> ended());
+            return partitions.ready().andThen(outcome -> {
+                if (outcome.failed()) {
+                    ended();
+                }
+            });
         }
 
         Future<Void> close() {
-            return partitions.close().onComplete(closed -> ended());
+            return partitions.close().andThen(closed -> ended());
         }
 
         /**
