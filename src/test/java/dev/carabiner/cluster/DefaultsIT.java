@@ -78,7 +78,7 @@ final class DefaultsIT {
                 .anyMatch(line -> line.contains("data.dir: " + folders().resolve("1")));
         stop(second);
         assertThat(refusalOf(node("--data-dir", "" + folder.resolve("other"))))
-                .contains("the default " + folders() + " has the state");
+                .contains(folders().resolve("1") + " has that of this cluster");
         assertThat(refusalOf(node("--name", "other"))).contains("was written with name node-1");
         Path noVote = Files.writeString(folder.resolve("no-vote.yaml"), "cluster: {vote: false}");
         assertThat(refusalOf(node(
@@ -94,6 +94,24 @@ final class DefaultsIT {
             stop(node);
         }
         assertThat(refusalOf(node())).contains("--raft 3", folders().toString());
+    }
+
+    @Test
+    void node_whoseDataDirIsDroppedOrChanged_doesNotStartEmpty() throws Exception {
+        Platform.assumeLoopbackAddresses();
+        Path data = folder.resolve("data");
+        ChildProcess first = ready(nodeOfDefaultCluster("--data-dir=" + data));
+        assertThat(at(first).acquire("orders", "mine")).isPositive();
+        assertThat(at(first).count("visits")).isEqualTo(1);
+        stop(first);
+
+        assertThat(refusalOf(nodeOfDefaultCluster())).contains(data + " has that of this cluster");
+        assertThat(refusalOf(nodeOfDefaultCluster("--data-dir=" + folder.resolve("typo"))))
+                .contains(data + " has that of this cluster");
+
+        // A directory with state of its own opens, also once the default has one.
+        stop(ready(nodeOfDefaultCluster("--raft=1")));
+        assertKept(ready(nodeOfDefaultCluster("--data-dir=" + data)), 2);
     }
 
     @Test
@@ -172,6 +190,13 @@ final class DefaultsIT {
         List<String> args = new ArrayList<>(List.of("node", "--port", "0", "--cluster-port", "0"));
         args.addAll(List.of(flags));
         return kept(ChildProcess.start(home, Map.of("CARABINER_CLUSTER_NAME", cluster), args.toArray(String[]::new)));
+    }
+
+    /** Not at the default host, where a developer may run a node of that cluster. */
+    private ChildProcess nodeOfDefaultCluster(String... flags) {
+        List<String> args = new ArrayList<>(List.of("node", "--host=127.0.0.78", "--port=0", "--cluster-port=0"));
+        args.addAll(List.of(flags));
+        return kept(ChildProcess.start(folder, Map.of(), args.toArray(String[]::new)));
     }
 
     private String startOfApplication(Map<String, String> variables, String... flags) throws InterruptedException {

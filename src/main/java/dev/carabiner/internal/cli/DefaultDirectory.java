@@ -13,7 +13,7 @@ import java.net.InetAddress;
 import java.net.URLEncoder;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +30,7 @@ final class DefaultDirectory implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(NodeCommand.class.getName());
 
     private static final int VOTER_LIMIT = 7;
-    private static final String TO_FORGET =
+    static final String TO_FORGET =
             "; to forget all leases and counters instead, stop the nodes and delete that folder";
 
     private final CarabinerOptions options;
@@ -48,7 +48,7 @@ final class DefaultDirectory implements AutoCloseable {
      * Returns the settings with a folder and its name, or without a vote if all folders are in use.
      *
      * @throws InvalidOptionException if the node needs a directory and can have no default, or would leave
-     *     the state in the default behind
+     *     its state behind
      */
     CarabinerOptions complete() {
         CarabinerOptions.Cluster cluster = options.cluster();
@@ -57,7 +57,7 @@ final class DefaultDirectory implements AutoCloseable {
             return options;
         }
         if (options.dataDir().isPresent()) {
-            refuseSecondState(options.dataDir().get());
+            checkGiven(options.dataDir().get().toAbsolutePath());
             return options;
         }
         if (!local && cluster.join().isEmpty()) {
@@ -73,6 +73,7 @@ final class DefaultDirectory implements AutoCloseable {
                         "a directory, or an absolute path in XDG_STATE_HOME or HOME; the default would be " + folders);
             }
             refuseFewerVoters(folders);
+            knownDirectories().ifPresent(known -> known.refuseEmpty(folder(folders, 1)));
             return take(folders);
         } catch (IOException | IllegalArgumentException unusable) {
             throw unusable instanceof InvalidOptionException refused
@@ -81,20 +82,27 @@ final class DefaultDirectory implements AutoCloseable {
         }
     }
 
-    /** Only a written {@code cluster.raft} shows that a second state of this cluster is meant. */
-    private void refuseSecondState(Path given) {
-        if (options.cluster().raft().isEmpty() && options.cluster().isOnlyVoter() && hasStateBeside(given)) {
-            throw new InvalidOptionException("data.dir: " + given + ", but the default " + folders() + " has the state"
-                    + " of this cluster (expected: no data.dir, or another cluster.name" + TO_FORGET + ")");
-        }
+    private void checkGiven(Path given) {
+        knownDirectories().ifPresent(known -> {
+            known.refuseEmpty(given);
+            // Tests give each run a cluster name, and must leave nothing in the home.
+            if (!options.isSet("cluster.name")) {
+                known.remember(given);
+            }
+        });
     }
 
-    private boolean hasStateBeside(Path given) {
+    /** Empty without a usable home, and if a written {@code cluster.raft} shows that a second state is meant. */
+    private Optional<KnownDirectories> knownDirectories() {
+        if (options.cluster().raft().isPresent() || !options.cluster().isOnlyVoter()) {
+            return Optional.empty();
+        }
         try {
-            Path first = folder(folders(), 1);
-            return hasState(first) && !(Files.exists(given) && Files.isSameFile(given, first));
-        } catch (IOException | IllegalArgumentException noUsableDefault) {
-            return false;
+            return Optional.of(folders())
+                    .filter(Path::isAbsolute)
+                    .map(folders -> new KnownDirectories(options.cluster().name(), folders));
+        } catch (InvalidPathException unusable) {
+            return Optional.empty();
         }
     }
 
@@ -196,7 +204,7 @@ final class DefaultDirectory implements AutoCloseable {
                 : "node-" + number;
     }
 
-    private static Path folder(Path folders, int number) {
+    static Path folder(Path folders, int number) {
         return folders.resolve(Integer.toString(number));
     }
 

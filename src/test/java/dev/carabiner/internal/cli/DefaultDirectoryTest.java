@@ -95,6 +95,23 @@ final class DefaultDirectoryTest {
         assertRefused(Map.of("HOME", Files.createFile(home.resolve("file")).toString()), Map.of(), "cannot be used");
     }
 
+    @Test
+    void complete_withADirectoryAndAClusterName_leavesNothingInTheHome() {
+        assertThat(complete(Map.of("data.dir", "data")).dataDir()).isPresent();
+        assertThat(home).isEmptyDirectory();
+    }
+
+    @Test
+    void complete_withADirectoryBesideAnUnreadableDefault_isRefused() throws IOException {
+        Platform.assumePosix("symbolic links");
+        Path standard = Files.createDirectories(home.resolve(".local/state/carabiner/shop/1"));
+        Files.createSymbolicLink(standard.resolve("journal"), home.resolve("not-mounted"));
+
+        assertThatThrownBy(
+                        () -> complete(Map.of("data.dir", home.resolve("data").toString())))
+                .hasMessageContaining(standard + " has that of this cluster");
+    }
+
     private void assertRefused(Map<String, String> environment, Map<String, String> settings, String reason) {
         assertThatThrownBy(() -> complete(environment, settings))
                 .isInstanceOf(InvalidOptionException.class)

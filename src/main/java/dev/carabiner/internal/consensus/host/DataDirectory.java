@@ -143,7 +143,8 @@ public final class DataDirectory implements DirectoryAccess {
         return DirectoryLock.take(path, DirectoryLock.OF_PROCESS).map(Closeable.class::cast);
     }
 
-    private static void createIfMissing(Path path) throws IOException {
+    /** Creates a directory and its parents, which only this user can read. Blocks. */
+    public static void createIfMissing(Path path) throws IOException {
         if (Files.isDirectory(path)) {
             return;
         }
