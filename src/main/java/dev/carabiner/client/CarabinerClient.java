@@ -57,7 +57,7 @@ import java.util.function.Supplier;
  * acquired a lease without renewal, or through {@link #call}.
  *
  * <p><b>One cluster.</b> The client keeps to the cluster that it met first, and logs an address that leads
- * to another. It follows its cluster through a restart in memory, or when most of its addresses have moved.
+ * to another. It follows its cluster through the loss of its state, or when most of its addresses have moved.
  * Its leases are lost then, and its waits go on.
  *
  * <p><b>Outage.</b> Without a connection, an acquire fails with {@code unavailable} 2 s after the

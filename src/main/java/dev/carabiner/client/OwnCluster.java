@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 
 /**
  * The cluster that a client keeps to, and the rule for following another one (R6 of the protocol). A wrong
- * address must not move the client, but a restart in memory or a move of its addresses must. Pure; owned by
+ * address must not move the client, but a loss of state or a move of its addresses must. Pure; owned by
  * the context of the link.
  */
 final class OwnCluster {

@@ -427,7 +427,7 @@ enum OptionKey {
     /** Returns the documentation of this setting. */
     SettingGuide guide() {
         String words = switch (this) {
-            case NAME -> "host and mesh port";
+            case NAME -> "host and mesh port; in a default directory, `node-1` and so on";
             case CLUSTER_NAME -> "`carabiner-` plus the user name";
             case CLUSTER_JOIN -> "this host, ports 5901 to 5920";
             case LIMITS_RATE -> "none on loopback, otherwise 10000 if authenticated and 1000 if not";

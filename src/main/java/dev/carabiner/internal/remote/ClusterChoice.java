@@ -15,7 +15,7 @@ import java.util.function.BooleanSupplier;
  * So of two that differ, at least one sees the other, withdraws its choice, and tries again later.
  * Their ages do not decide, because the younger one may hold locks before the older one connects.
  *
- * <p>A process keeps its first name until it ends. The id changes when the cluster restarts in memory, so
+ * <p>A process keeps its first name until it ends. The id changes when the cluster loses its state, so
  * a process withdraws it once it has left that cluster, and claims one again before it connects.
  * Runs on one context.
  */
