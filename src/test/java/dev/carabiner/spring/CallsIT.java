@@ -172,7 +172,7 @@ final class CallsIT {
         for (Object id : new Object[] {null, new byte[1], new Object()}) {
             assertThatThrownBy(() -> locked.plain(id, CurrentLease::get))
                     .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageContaining("#id: " + id);
+                    .hasMessageContainingAll("#id in the name of the lock", "expected: an id");
         }
     }
 

@@ -1,22 +1,22 @@
 package dev.carabiner.spring;
 
-import static java.time.DayOfWeek.FRIDAY;
 import static java.time.DayOfWeek.MONDAY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.lang.reflect.Method;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.EnumSet;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.time.ZoneOffset;
+import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -24,124 +24,100 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.util.ClassUtils;
 
 /** One thing has one name, in all processes. */
 final class NameTemplateTest {
     private static final Method METHOD = ClassUtils.getMethod(Locked.class, "run", Object.class);
+    private static final Method TAKE = ClassUtils.getMethod(Locked.class, "take", (Class<?>[]) null);
 
     interface Locked {
         void run(Object thing);
+
+        void take(
+                User user,
+                List<String> ids,
+                BigDecimal price,
+                long id,
+                Key key,
+                Comparable<?> any,
+                Optional<Long> some);
     }
 
-    record Key(Object part) {}
+    record Key(@Nullable Object part) {}
 
-    record SortedKey(Set<String> parts) {
-        @Override
-        public String toString() {
-            return new TreeSet<>(parts).toString();
-        }
-    }
+    record User(long id, String password) {}
 
-    record Mail(String address) {}
-
-    static class Plain {}
-
-    /** Has no {@code toString}, but a hash code that it is given. */
-    static class Hashed {
-        private final int hash;
-
-        Hashed(int hash) {
-            this.hash = hash;
-        }
-
-        @Override
-        public boolean equals(@Nullable Object other) {
-            return other instanceof Hashed that && hash == that.hash;
-        }
-
-        @Override
-        public int hashCode() {
-            return hash;
-        }
-    }
-
-    static Stream<Object> unstable() {
-        Runnable lambda = () -> {};
+    static Stream<Object> noIds() {
         return Stream.of(
-                        new ProxyFactory(new Plain()).getProxy(),
-                        new Key(new Plain()),
-                        new Key(new Hashed(Hashed.class.hashCode())),
-                        new Key(new byte[1]),
-                        new Key(new String[1][1]),
-                        new Key(lambda),
-                        List.of(new Plain()),
-                        new Key(new Plain() + "-3"),
-                        new HashSet<>(List.of(new Key(MONDAY), new Key(FRIDAY))),
-                        new Key(Optional.of(Set.of("a", "b"))),
+                        new User(1, "hunter2"),
+                        new Key(new User(1, "hunter2")),
+                        new Key(null),
+                        new Object(),
+                        new BigDecimal("1.0"),
+                        1.5,
+                        new byte[1],
+                        List.of("hunter2"),
                         Set.of("a", "b"),
-                        Map.of("a", 1, "b", 2),
-                        new HashSet<>(List.of(MONDAY, FRIDAY)),
-                        new HashMap<>(Map.of(MONDAY, 1, FRIDAY, 2)),
-                        Collections.unmodifiableSet(new HashSet<>(List.of(MONDAY, FRIDAY))),
-                        List.of(Set.of("a", "b")),
-                        Map.of("a", Set.of("b", "c")),
-                        new Key(Set.of("a", "b")))
+                        Map.of("password", "hunter2"),
+                        Date.from(Instant.EPOCH),
+                        Instant.EPOCH.atOffset(ZoneOffset.UTC))
                 .map(Arguments::of);
     }
 
-    static Stream<Object> stable() {
+    static Stream<Arguments> ids() {
         return Stream.of(
-                        "java.lang.Object@1f",
-                        7L,
-                        MONDAY,
-                        new Key(new Hashed(7)),
-                        new Mail("ann.lee@cafe"),
-                        new Mail("Ann.Lee@cafe.example"),
-                        new Mail("[B@cafe.example]"),
-                        new HashSet<>(List.of(new Key("a"), new Key("b"))),
-                        new Mail("java.lang.Runnable@1f"),
-                        Set.of("a"),
-                        List.of(FRIDAY, MONDAY),
-                        new ArrayList<>(Collections.singleton(null)),
-                        new HashSet<>(List.of("a", "b")),
-                        new LinkedHashSet<>(List.of(FRIDAY, MONDAY)),
-                        Collections.unmodifiableSet(EnumSet.of(MONDAY, FRIDAY)),
-                        new SortedKey(Set.of("a", "b")))
-                .map(Arguments::of);
+                Arguments.of("java.lang.Object@1f2e3d", "java.lang.Object@1f2e3d"),
+                Arguments.of(7L, "7"),
+                Arguments.of(BigInteger.TEN, "10"),
+                Arguments.of(true, "true"),
+                Arguments.of(new UUID(0, 1), "00000000-0000-0000-0000-000000000001"),
+                Arguments.of(MONDAY, "MONDAY"),
+                Arguments.of(LocalDate.of(2027, 1, 8), "2027-01-08"),
+                Arguments.of(YearMonth.of(2027, 1), "2027-01"),
+                Arguments.of(Instant.EPOCH, "1970-01-01T00:00:00Z"),
+                Arguments.of(Optional.of(7), "7"),
+                Arguments.of(new Key(7), "Key[part=7]"),
+                Arguments.of(new Key(new Key("a")), "Key[part=Key[part=a]]"));
     }
 
     @ParameterizedTest
-    @MethodSource("unstable")
-    void textThatDiffersBetweenProcesses_isRefused(Object thing) {
+    @MethodSource("noIds")
+    void valueThatIsNoId_isRefused_byItsTypeAlone(Object thing) {
         assertThatThrownBy(() -> fill("a/#{#thing}", thing))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContainingAll("Locked.run: #thing: " + thing, "the same in all processes");
+                .hasMessageContainingAll("Locked.run: #thing", thing.getClass().getTypeName(), "expected: an id")
+                .hasMessageNotContaining("hunter2");
+    }
+
+    /** With another text, processes of two releases would take different locks. */
+    @ParameterizedTest
+    @MethodSource("ids")
+    void id_keepsItsText(Object thing, String text) {
+        assertThat(fill("a/#{#thing}", thing)).isEqualTo("a/" + text);
     }
 
     @ParameterizedTest
-    @MethodSource("stable")
-    void textThatIsTheSameInAllProcesses_staysAsItIs(Object thing) {
-        assertThat(fill("a/#{#thing}", thing)).isEqualTo("a/" + thing);
+    @ValueSource(strings = {"#user", "#ids", "#price", "#p0"})
+    void parameterThatCanHoldNoId_isRefusedBeforeAnyCall(String expression) {
+        assertThatThrownBy(() -> new NameTemplate("#{" + expression + "}", TAKE))
+                .hasMessageContainingAll(expression, "expected: an id");
     }
 
     @Test
-    void textOfACaller_isNotLoadedAsAClass() {
-        ClassLoader watched = new ClassLoader(getClass().getClassLoader()) {
-            @Override
-            protected Class<?> loadClass(String name, boolean resolve) {
-                throw new AssertionError("loaded " + name);
-            }
-        };
+    void parametersThatCanHoldIds_andFieldsOfOthers_areAllowed() {
+        Object[] arguments = {new User(1, "hunter2"), List.of(), BigDecimal.TWO, 3L, new Key(4), "5", Optional.of(6L)};
 
-        assertThat(UnstableText.showsIdentity("Sku17@3", watched)).isFalse();
+        assertThat(new NameTemplate("#{#user.id}/#{#price.toString()}/#{#id}/#{#key}/#{#any}/#{#some}", TAKE)
+                        .fill(arguments))
+                .isEqualTo("1/2/3/Key[part=4]/5/6");
     }
 
     @Test
-    void identityThatTheExpressionTurnsIntoText_isRefused() {
-        assertThatThrownBy(() -> fill("#{#thing.toString()}", new Key(new Plain())))
-                .hasMessageContaining("the same in all processes");
+    void identityThatTheExpressionTurnsIntoText_isRefused_butNoMailAddress() {
+        assertThatThrownBy(() -> fill("#{#thing.toString()}", new Key(new Object())))
+                .hasMessageContaining("the identity of an object");
+        assertThat(fill("#{#thing.toString()}", "ann@decade.example")).isEqualTo("ann@decade.example");
     }
 
     @ParameterizedTest
