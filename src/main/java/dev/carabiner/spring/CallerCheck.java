@@ -2,17 +2,15 @@ package dev.carabiner.spring;
 
 import java.lang.reflect.Method;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 
 /** Checks what the caller of a locked method has open. Whatever it has read there is older than the lock. */
 final class CallerCheck {
-    private static final System.Logger LOG = System.getLogger(CallerCheck.class.getName());
     private static final String ALLOW_IN_TRANSACTION = "carabiner.with-lock.allow-in-transaction";
     private static final boolean HAS_TRANSACTIONS = isPresent(CommitGuard.NEEDED_CLASS);
     private static final boolean HAS_JPA = HAS_TRANSACTIONS
@@ -20,7 +18,6 @@ final class CallerCheck {
             && isPresent("org.springframework.orm.jpa.EntityManagerHolder");
 
     private final boolean allowsTransactions;
-    private final Set<Method> warned = ConcurrentHashMap.newKeySet();
 
     CallerCheck(Environment environment) {
         this.allowsTransactions = Binder.get(environment)
@@ -28,14 +25,14 @@ final class CallerCheck {
                 .orElse(false);
     }
 
-    /** @throws IllegalStateException if the method would run in its caller's transaction, or change one of its entities */
+    /** @throws IllegalStateException if the method would run in its caller's transaction, or with its entities */
     void check(ProxyMethodInvocation call, Class<?> type, List<NamedLock> locks) {
         if (HAS_TRANSACTIONS && TransactionSynchronizationManager.isActualTransactionActive()) {
             if (!allowsTransactions && needsAGrant(locks)) {
                 requireSuspension(call, type);
             }
-        } else if (HAS_JPA && PersistenceContexts.areUsed() && needsAGrant(locks)) {
-            warnOfUsedContext(call.getMethod());
+        } else if (HAS_JPA) {
+            requireNoOlderEntities(call, type, locks);
         }
     }
 
@@ -44,18 +41,23 @@ final class CallerCheck {
     }
 
     /**
-     * Only warns, because every repair breaks some correct program. Clearing or suspending the context
-     * drops writes to an argument. Refreshing its entities changes the value that a caller has checked,
-     * and against which it then compares and sets.
+     * Refuses, because each repair breaks some correct program. Clearing or suspending the context drops
+     * writes to an argument. Refreshing its entities changes a value that the caller has checked.
      */
-    private void warnOfUsedContext(Method method) {
-        if (warned.add(method)) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "{0}: the JPA persistence context was used before the lock, so stale entities can overwrite updates,"
-                            + " and each waiter keeps a connection (expected: spring.jpa.open-in-view=false)",
-                    LockedMethod.describe(method));
+    private static void requireNoOlderEntities(ProxyMethodInvocation call, Class<?> type, List<NamedLock> locks) {
+        String expected;
+        if (PersistenceContexts.ofTheRequestHasEntities()) {
+            expected = "spring.jpa.open-in-view=false";
+        } else if (PersistenceContexts.ofTheCallerHasEntities()
+                && !Propagations.beginsInsideTheLock(call.getProxy(), call.getMethod(), type)) {
+            expected = "@Transactional on this method, which gives it a context of its own";
+        } else {
+            return;
         }
+        Assert.state(
+                !needsAGrant(locks),
+                () -> LockedMethod.describe(call.getMethod()) + ": the JPA persistence context has entities from before"
+                        + " the lock, which would hide the updates of other holders (expected: " + expected + ")");
     }
 
     private static void requireSuspension(ProxyMethodInvocation call, Class<?> type) {

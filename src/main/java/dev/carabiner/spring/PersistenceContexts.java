@@ -5,6 +5,7 @@ import jakarta.persistence.metamodel.EntityType;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.orm.jpa.EntityManagerHolder;
@@ -19,20 +20,31 @@ final class PersistenceContexts {
 
     private PersistenceContexts() {}
 
-    /** Whether one of them may have entities or a connection. */
-    static boolean areUsed() {
-        return open().anyMatch(context -> !HAS_HIBERNATE || !HibernateSessions.isUnused(context));
+    /** Whether one that outlasts transactions, as that of open-in-view does, may have entities. */
+    static boolean ofTheRequestHasEntities() {
+        return open(holder -> !holder.isSynchronizedWithTransaction()).anyMatch(PersistenceContexts::mayHaveEntities);
+    }
+
+    /** Whether one that Spring has opened for a caller with {@code SUPPORTS} or {@code NOT_SUPPORTED} may have entities. */
+    static boolean ofTheCallerHasEntities() {
+        return open(EntityManagerHolder::isSynchronizedWithTransaction).anyMatch(PersistenceContexts::mayHaveEntities);
     }
 
     /** Whether one of them manages an argument, or an element of one. */
     static boolean manageAny(@Nullable Object[] arguments) {
-        return open().anyMatch(context -> flatten(arguments).anyMatch(value -> manages(context, value)));
+        return open(_ -> true).anyMatch(context -> flatten(arguments).anyMatch(value -> manages(context, value)));
     }
 
-    private static Stream<EntityManager> open() {
+    private static boolean mayHaveEntities(EntityManager context) {
+        return !HAS_HIBERNATE || !HibernateSessions.isEmpty(context);
+    }
+
+    private static Stream<EntityManager> open(Predicate<EntityManagerHolder> wanted) {
         return TransactionSynchronizationManager.getResourceMap().values().stream()
                 .filter(EntityManagerHolder.class::isInstance)
-                .flatMap(holder -> contextOf((EntityManagerHolder) holder))
+                .map(EntityManagerHolder.class::cast)
+                .filter(wanted)
+                .flatMap(PersistenceContexts::contextOf)
                 .filter(EntityManager::isOpen);
     }
 

@@ -1,7 +1,6 @@
 package dev.carabiner.spring;
 
 import java.lang.reflect.Method;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.Advisor;
@@ -23,15 +22,27 @@ final class Propagations {
         return suspends(new AnnotationTransactionAttributeSource(false).getTransactionAttribute(method, type));
     }
 
-    /** Asks the first advice for transactions inside the lock, because without one an annotation does nothing. */
     static boolean suspendsInsideTheLock(Object proxy, Method method, Class<?> type) {
+        return insideTheLock(proxy, method, type).anyMatch(Propagations::suspends);
+    }
+
+    /** Whether the method begins a transaction if its caller has none. */
+    static boolean beginsInsideTheLock(Object proxy, Method method, Class<?> type) {
+        return insideTheLock(proxy, method, type).anyMatch(definition -> switch (definition.getPropagationBehavior()) {
+            case TransactionDefinition.PROPAGATION_REQUIRED,
+                    TransactionDefinition.PROPAGATION_REQUIRES_NEW,
+                    TransactionDefinition.PROPAGATION_NESTED -> true;
+            default -> false;
+        });
+    }
+
+    /** Asks the first advice for transactions inside the lock, because without one an annotation does nothing. */
+    private static Stream<TransactionDefinition> insideTheLock(Object proxy, Method method, Class<?> type) {
         return AdviceChain.proxiesOf(proxy)
                 .flatMap(each -> Stream.of(each.getAdvisors()))
                 .dropWhile(advisor -> !(advisor.getAdvice() instanceof LockInterceptor))
-                .map(advisor -> definition(advisor, method, type))
-                .filter(Objects::nonNull)
-                .limit(1)
-                .anyMatch(Propagations::suspends);
+                .flatMap(advisor -> Stream.ofNullable(definition(advisor, method, type)))
+                .limit(1);
     }
 
     private static @Nullable TransactionDefinition definition(Advisor advisor, Method method, Class<?> type) {
