@@ -14,11 +14,13 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Flow;
 import java.util.concurrent.Future;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.boot.convert.DurationStyle;
+import org.springframework.context.annotation.Bean;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.core.ResolvableType;
@@ -44,6 +46,14 @@ record LockedMethod(List<Lock> locks) {
     /** Results whose work goes on after the method has returned. By name, because the application may lack their libraries. */
     private static final Set<String> DEFERRED_RESULTS =
             Set.of("Future", "CompletionStage", "DeferredResult", "WebAsyncTask");
+
+    /** Results whose work is done by the caller, and so after the unlock. */
+    private static final Pattern LAZY_RESULTS = Pattern.compile(
+            "java\\.util\\.(stream\\.\\w*Stream|function\\.\\w+)"
+                    + "|java\\.lang\\.Runnable|kotlin\\.(sequences\\.Sequence|jvm\\.functions\\.\\w+)|.*\\.StreamingResponseBody");
+
+    private static final Pattern JCACHE_WRITES =
+            Pattern.compile("javax\\.cache\\.annotation\\.Cache(Put|Remove|RemoveAll)");
 
     /** What one annotation says. */
     record Lock(NameTemplate name, LockOptions options) {}
@@ -86,6 +96,7 @@ record LockedMethod(List<Lock> locks) {
             Method specific = AopUtils.getMostSpecificMethod(called, type);
             requireProxyable(specific, type);
             requireBlocking(specific, type);
+            requireWorkUnderTheLock(specific, type);
             // The first always counts, because processes of 0.5.0 take that lock alone.
             return new LockedMethod(all.stream()
                     .filter(one -> one.equals(all.get(0)) || all.stream().noneMatch(other -> overrides(other, one)))
@@ -138,7 +149,7 @@ record LockedMethod(List<Lock> locks) {
         Method method = source(annotation);
         UnaryOperator<String> attribute = name -> placeholders.resolve(annotation.getString(name));
         return new Lock(
-                new NameTemplate(placeholders.resolveName(annotation.getString("value"), method), method),
+                new NameTemplate(placeholders.resolveName(annotation.getString("value")), method),
                 LockOptions.defaults()
                         .waitingFor(duration("waitFor", attribute))
                         .withTtl(duration("ttl", attribute)));
@@ -180,6 +191,23 @@ record LockedMethod(List<Lock> locks) {
                         || annotation(method, "TransactionalEventListener").isEmpty()
                         || Propagations.declaresSuspension(method, type),
                 "listens inside its publisher's transaction (expected: the propagation REQUIRES_NEW, or @Async too)");
+    }
+
+    private static void requireWorkUnderTheLock(Method method, Class<?> type) {
+        Assert.isTrue(
+                !annotationsOf(method).isPresent(Bean.class),
+                "calls of the bean that a @Bean method creates take no lock"
+                        + " (expected: the annotation on the method that does the work)");
+        Class<?> result = ResolvableType.forMethodReturnType(method, type).toClass();
+        Assert.isTrue(
+                !LAZY_RESULTS.matcher(result.getName()).matches(),
+                "returns " + result.getSimpleName()
+                        + ", which runs after the unlock (expected: a finished result, such as a List)");
+        Assert.isTrue(
+                annotationsOf(method).stream()
+                        .map(found -> found.getType().getName())
+                        .noneMatch(JCACHE_WRITES.asMatchPredicate()),
+                "JCache's annotations write after the unlock (expected: Spring's @CacheEvict or @CachePut)");
     }
 
     private static boolean isDeferred(Class<?> result) {

@@ -1,19 +1,14 @@
 package dev.carabiner.spring;
 
-import java.lang.reflect.Method;
 import java.util.Objects;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.core.env.Environment;
+import org.springframework.util.Assert;
 
 /** Resolves the placeholders in the attributes of {@link WithLock}. */
 final class Placeholders {
-    private static final System.Logger LOG = System.getLogger(Placeholders.class.getName());
-
     private final ConfigurableBeanFactory beans;
     private final Environment environment;
-    private final Set<Method> warned = ConcurrentHashMap.newKeySet();
 
     Placeholders(ConfigurableBeanFactory beans, Environment environment) {
         this.beans = beans;
@@ -37,26 +32,21 @@ final class Placeholders {
     }
 
     /**
-     * Prefers the environment and the defaults to a configurer, as 0.5.0 does. Otherwise old and new
-     * processes would take different locks during a rolling upgrade.
+     * Refuses a name that a configurer and the environment resolve differently. Processes of 0.6.0 ask
+     * the environment first, so old and new ones would take different locks during a rolling upgrade.
      */
-    String resolveName(String text, Method method) {
+    String resolveName(String text) {
         String configured = resolve(text);
-        String name;
+        String ofEnvironment;
         try {
-            name = environment.resolveRequiredPlaceholders(text);
+            ofEnvironment = environment.resolveRequiredPlaceholders(text);
         } catch (IllegalArgumentException noDefault) {
             return configured;
         }
-        if (!name.equals(configured) && warned.add(method)) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "{0}: the lock is named {1}, although a placeholder configurer gives {2} (expected: the property"
-                            + " in the Environment, as from @PropertySource, or a placeholder without a default)",
-                    LockedMethod.describe(method),
-                    name,
-                    configured);
-        }
-        return name;
+        Assert.isTrue(
+                configured.equals(ofEnvironment),
+                () -> "value: " + text + " is " + ofEnvironment + " in the Environment, but " + configured
+                        + " by a placeholder configurer (expected: the property in the Environment, as from @PropertySource)");
+        return configured;
     }
 }

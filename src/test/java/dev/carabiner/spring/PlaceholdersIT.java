@@ -7,7 +7,6 @@ import dev.carabiner.BlockingLease;
 import dev.carabiner.BlockingLocks;
 import dev.carabiner.SharedMembers;
 import dev.carabiner.ThreeMembers;
-import dev.carabiner.Warnings;
 import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.Tag;
@@ -52,11 +51,15 @@ final class PlaceholdersIT {
 
     @Test
     void duration_comesFromTheConfigurer() {
-        withConfigurer().withBean(WithDefaults.class).run(context -> {
-            try (BlockingLease rival = context.getBean(BlockingLocks.class).acquire("default/a")) {
-                assertFails("timeout", context.getBean(WithDefaults.class)::run);
-            }
-        });
+        withConfigurer()
+                .withPropertyValues("prefix=default")
+                .withBean(WithDefaults.class)
+                .run(context -> {
+                    try (BlockingLease rival =
+                            context.getBean(BlockingLocks.class).acquire("default/a")) {
+                        assertFails("timeout", context.getBean(WithDefaults.class)::run);
+                    }
+                });
     }
 
     @Test
@@ -68,19 +71,12 @@ final class PlaceholdersIT {
     }
 
     @Test
-    void name_withADefault_staysThatOfOlderProcesses_withAWarning() {
-        try (Warnings warnings = Warnings.open()) {
-            withConfigurer()
-                    .withBean(WithDefaults.class)
-                    .run(context -> assertThat(
-                                    context.getBean(WithDefaults.class).run())
-                            .isEqualTo("default/a"));
-
-            assertThat(warnings.with("WithDefaults.run"))
-                    .singleElement()
-                    .asString()
-                    .contains("default/a", "configured/a", "@PropertySource");
-        }
+    void name_whoseDefaultHidesTheConfigurer_failsTheStart() {
+        withConfigurer()
+                .withBean(WithDefaults.class)
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .hasMessageContainingAll("WithDefaults.run", "default/a", "configured/a", "@PropertySource"));
     }
 
     @Test

@@ -6,9 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import jakarta.annotation.PostConstruct;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javax.cache.annotation.CacheRemove;
 import kotlin.coroutines.Continuation;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +41,10 @@ final class StartTest {
             Suspending    | suspends
             Publishing    | returns Publisher
             Deferring     | returns CompletableFuture
+            Streaming     | returns Stream, which runs after the unlock
+            Supplying     | returns Supplier, which runs after the unlock
+            WithJCache    | JCache
+            WithoutId     | a java.math.BigDecimal (expected: an id
             Mistyped      | expressions on [#id, #p0]
             WithoutBraces | around each argument
             Concatenating | would turn a null into text
@@ -181,6 +189,31 @@ final class StartTest {
         CompletableFuture<String> run() {
             return new CompletableFuture<>();
         }
+    }
+
+    static class Streaming {
+        @WithLock(value = "a", waitFor = "0s")
+        Stream<String> run() {
+            return Stream.empty();
+        }
+    }
+
+    static class Supplying {
+        @WithLock(value = "a", waitFor = "0s")
+        Supplier<String> run() {
+            return String::new;
+        }
+    }
+
+    static class WithJCache {
+        @CacheRemove
+        @WithLock(value = "a", waitFor = "0s")
+        void run() {}
+    }
+
+    static class WithoutId {
+        @WithLock(value = "a/#{#price}", waitFor = "0s")
+        void run(BigDecimal price) {}
     }
 
     static class Mistyped {
