@@ -32,6 +32,8 @@
     <module>shop</module>
     <module>with-lock</module>
     <module>with-lock-3</module>
+    <module>kotlin</module>
+    <module>redis-cache</module>
     <module>beside-vertx-4</module>
     <module>webflux</module>
     <module>slf4j</module>

@@ -50,7 +50,6 @@ public final class CarabinerLocksAutoConfiguration {
         return new WithLockAdvice(
                 new LockInterceptor(check::locks, check.placeholders(), new CallerCheck(environment)),
                 check.proxies(),
-                check.caches(),
                 environment);
     }
 

@@ -11,7 +11,7 @@ public final class CurrentLease {
      * If the method has several locks, it is the lease of its own {@link WithLock}, or else that of
      * its first composed annotation.
      *
-     * @throws IllegalStateException if there is none, as after a call on {@code this}
+     * @throws IllegalStateException if there is none, as on a thread that the method has started
      */
     public static BlockingLease get() {
         return LockedCall.ofThisThread()

@@ -2,13 +2,12 @@ package dev.carabiner.spring;
 
 import java.lang.reflect.Method;
 import java.util.function.BiPredicate;
-import org.jspecify.annotations.Nullable;
 import org.springframework.aop.ClassFilter;
-import org.springframework.aop.support.DynamicMethodMatcherPointcut;
+import org.springframework.aop.support.StaticMethodMatcherPointcut;
 import org.springframework.core.annotation.AnnotationUtils;
 
-/** Matches the calls of methods with {@link WithLock}, as long as a condition holds. */
-final class LockedPointcut extends DynamicMethodMatcherPointcut {
+/** Matches the methods with {@link WithLock} that meet a condition. */
+final class LockedPointcut extends StaticMethodMatcherPointcut {
     static final LockedPointcut ALL = new LockedPointcut((method, type) -> true);
 
     private final BiPredicate<Method, Class<?>> condition;
@@ -24,11 +23,6 @@ final class LockedPointcut extends DynamicMethodMatcherPointcut {
 
     @Override
     public boolean matches(Method method, Class<?> type) {
-        return LockedMethod.declaration(method, type).isPresent();
-    }
-
-    @Override
-    public boolean matches(Method method, Class<?> type, @Nullable Object... arguments) {
-        return condition.test(method, type);
+        return LockedMethod.declaration(method, type).isPresent() && condition.test(method, type);
     }
 }

@@ -4,6 +4,7 @@ import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -11,21 +12,18 @@ import java.util.stream.Stream;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.config.SingletonBeanRegistry;
 import org.springframework.core.DecoratingProxy;
 
-/**
- * Warns of a bean whose annotated methods have no advice that takes their locks, whatever has made the
- * bean. It cannot fail the start: a test's mock looks the same, and so does a wrapper that calls the proxy.
- */
+/** Refuses a bean whose annotated methods have no advice that takes their locks, whatever has made the bean. */
 final class ProxyCheck {
-    private static final System.Logger LOG = System.getLogger(ProxyCheck.class.getName());
-
     private final Function<Class<?>, List<Method>> annotatedMethods;
 
     /** The annotated methods of beans in creation, which a post-processor's wrapper may hide. */
     private final Map<String, List<Method>> beforeWrapping = new ConcurrentHashMap<>();
 
-    private final Set<String> warned = ConcurrentHashMap.newKeySet();
+    /** The beans that had their advice. A later post-processor may wrap them, but then calls the proxy. */
+    private final Set<String> advised = ConcurrentHashMap.newKeySet();
 
     ProxyCheck(Function<Class<?>, List<Method>> annotatedMethods) {
         this.annotatedMethods = annotatedMethods;
@@ -41,6 +39,7 @@ final class ProxyCheck {
 
     /** Call it when the bean should have its advice. */
     void check(String name, Object bean) {
+        advised.add(name);
         List<Method> hidden = beforeWrapping.remove(name);
         if (bean instanceof AopInfrastructureBean) {
             return; // A scoped proxy passes its calls to another bean, which is checked.
@@ -50,13 +49,25 @@ final class ProxyCheck {
                 .flatMap(List::stream)
                 .filter(method -> AdviceChain.proxiesOf(bean).noneMatch(proxy -> locks(proxy, method)))
                 .findFirst()
-                .filter(method -> warned.add(name))
-                .ifPresent(method -> LOG.log(
-                        System.Logger.Level.WARNING,
-                        "{0}: no proxy that takes the lock was found on bean {1}, so the method may run unlocked"
-                                + " (expected: a bean that Spring creates after its post-processors, and that no other proxy hides)",
-                        LockedMethod.describe(method),
-                        name));
+                .ifPresent(method -> {
+                    throw new IllegalStateException(LockedMethod.describe(method) + ": bean " + name
+                            + " has no proxy that takes the lock (expected: a bean that Spring creates after its"
+                            + " post-processors, and that no other proxy hides)");
+                });
+    }
+
+    /**
+     * Checks the singletons that were registered as objects, or created before the post-processors. A
+     * mock is such an object, so a context with the beans of Spring's test framework is excused.
+     */
+    void checkUnadvised(SingletonBeanRegistry beans) {
+        List<String> names = List.of(beans.getSingletonNames());
+        if (names.stream().noneMatch(name -> name.startsWith("org.springframework.test."))) {
+            names.stream()
+                    .filter(name -> !advised.contains(name))
+                    .forEach(name ->
+                            Optional.ofNullable(beans.getSingleton(name)).ifPresent(bean -> check(name, bean)));
+        }
     }
 
     /** A proxy sees only the annotations of its direct target, which may be a proxy without them. */

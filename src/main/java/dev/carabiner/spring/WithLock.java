@@ -12,7 +12,7 @@ import java.lang.annotation.Target;
  * {@link CurrentLease} has its fencing token.
  *
  * <p>The lock is taken before the method's transaction begins, and released after it has ended. It is
- * taken inside {@code @Async}, method security and retries. A call on {@code this} takes no lock.
+ * taken inside {@code @Async}, method security and retries. A call on {@code this} fails the start.
  * With JPA, set {@code spring.jpa.open-in-view=false}, pass ids, and load entities inside the method.
  *
  * <p>A method with several composed annotations takes all their locks, in the order of
@@ -26,9 +26,10 @@ import java.lang.annotation.Target;
  *   <li>one with {@code lost}: the lease has ended early, and the transaction was rolled back. A loss
  *       that is found only after a commit is logged instead;
  *   <li>an {@link IllegalStateException} in a caller's open transaction, unless the thread holds the lock,
- *       or the method suspends that transaction and gets none of its entities;
- *   <li>an {@link IllegalArgumentException} if a part of the name is null, or is seen to differ
- *       between processes.
+ *       or the method suspends that transaction and gets none of its entities. Also if the request's
+ *       persistence context already has entities;
+ *   <li>an {@link IllegalArgumentException} if a part of the name is no id: a string, an integer, a
+ *       UUID, an enum, a date without a zone, or a record of one of these.
  * </ul>
  *
  * <p>All attributes take <code>${…}</code> placeholders.

@@ -3,7 +3,7 @@
  * {@link WithLock} and {@link CurrentLease}; only Spring loads the other classes.
  *
  * <p>{@link WithLockAdvice} places the lock in a bean's proxy, {@link WithLockCheck} checks the beans at
- * the start, and {@link LockInterceptor} takes the locks of a call. Spring's transactions, JPA and
+ * the start, with {@link SelfCalls}, {@link ProxyCheck} and {@link CacheCheck}, and {@link LockInterceptor} takes the locks of a call. Spring's transactions, JPA and
  * Hibernate are optional, so a class that names them is loaded only if they are present.
  *
  * <p>May use {@code dev.carabiner}, {@code client}, {@code micrometer}, {@code shedlock},

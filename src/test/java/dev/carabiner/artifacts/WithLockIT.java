@@ -48,7 +48,6 @@ final class WithLockIT {
                     "\\Worg.(springframework(?!.retry)|hibernate|jboss)\\W|jakarta\\.[\\w.]+-api|commons-logging")
             .asPredicate();
 
-    /** Fewer than the ten connections of a pool, of which each waiter keeps one with open-in-view. */
     private static final int CALLERS = 8;
 
     @TempDir
@@ -89,7 +88,7 @@ final class WithLockIT {
                         "test.node=" + member,
                         "carabiner.client.members=" + member,
                         "spring.datasource.url=" + jdbcUrl()))
-                .isEqualTo(3);
+                .isEqualTo(4);
     }
 
     /** The build itself runs them on Boot 3.5. */
@@ -110,8 +109,8 @@ final class WithLockIT {
     void twoProcesses_withoutOpenInView_keepEachUpdate(String module) throws Exception {
         try (ConsumerProcess one = application(module, "--spring.jpa.open-in-view=false");
                 ConsumerProcess other = application(module, "--spring.jpa.open-in-view=false")) {
-            bill("/fenced/1", 1_000, one, other);
-            bill("/cached/2", 1_000, one, other);
+            assertThat(statuses("/fenced/1", 1_000, one, other)).containsOnly(200);
+            assertThat(statuses("/cached/2", 1_000, one, other)).containsOnly(200);
 
             assertThat(rows("SELECT id || ': ' || total FROM orders WHERE total > 0"))
                     .containsExactlyInAnyOrder("1: 1000", "2: 1000");
@@ -121,18 +120,14 @@ final class WithLockIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"with-lock", "with-lock-3"})
-    void application_withOpenInView_warnsOnceForEachMethod_andKeepsItsToken(String module) throws Exception {
+    void application_withOpenInView_refusesARequestThatHasLoadedTheOrder(String module) throws Exception {
         try (ConsumerProcess application = application(module)) {
-            bill("/fenced/1", CALLERS, application);
-            bill("/cached/2", CALLERS, application);
+            assertThat(statuses("/fenced/1", CALLERS, application)).containsOnly(500);
+            assertThat(statuses("/cached/2", CALLERS, application)).containsOnly(500);
 
-            application.await(Pattern.compile("CachedBilling.bill: "));
-            assertThat(application.text().lines().filter(line -> line.contains("@WithLock")))
-                    .hasSize(2)
-                    .allMatch(line -> line.matches(".*WARN.*Billing.bill: .*spring.jpa.open-in-view=false.*"));
-            assertThat(rows("SELECT id FROM orders WHERE token > 0"))
-                    .as("no stale entity wrote its token back")
-                    .containsExactly("1");
+            application.await(Pattern.compile("CachedBilling.bill: .*spring.jpa.open-in-view=false"));
+            assertThat(rows("SELECT id FROM orders WHERE total > 0 OR token > 0"))
+                    .isEmpty();
         }
     }
 
@@ -194,8 +189,8 @@ final class WithLockIT {
                 Stream.concat(common, Stream.of(settings)).toArray(String[]::new));
     }
 
-    /** Has this many bills confirmed, by concurrent callers that take the applications in turns. */
-    private static void bill(String path, int count, ConsumerProcess... applications) throws Exception {
+    /** Sends this many bills, from concurrent callers that take the applications in turns. */
+    private static List<Integer> statuses(String path, int count, ConsumerProcess... applications) throws Exception {
         List<HttpRequest> requests = Stream.of(applications)
                 .map(application -> application
                         .await(Pattern.compile("Tomcat started on port (\\d+)"))
@@ -211,9 +206,7 @@ final class WithLockIT {
             List<Callable<Integer>> bills = IntStream.range(0, count)
                     .<Callable<Integer>>mapToObj(i -> () -> status(client, requests.get(i % requests.size())))
                     .toList();
-            for (Future<Integer> status : callers.invokeAll(bills)) {
-                assertThat(status.get()).isEqualTo(200);
-            }
+            return callers.invokeAll(bills).stream().map(Future::resultNow).toList();
         } finally {
             callers.shutdownNow();
         }

@@ -3,13 +3,13 @@ package dev.carabiner.spring;
 import static dev.carabiner.BlockingCall.assertFails;
 import static java.lang.annotation.RetentionPolicy.RUNTIME;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.carabiner.BlockingLease;
 import dev.carabiner.BlockingLocks;
 import dev.carabiner.SharedMembers;
 import dev.carabiner.ThreeMembers;
-import dev.carabiner.Warnings;
 import java.lang.annotation.Retention;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;
@@ -20,13 +20,13 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
@@ -47,7 +47,6 @@ import org.springframework.web.service.invoker.HttpServiceProxyFactory;
 final class BeanProxiesIT {
     private static final String LOCK = "proxies/job";
 
-    private final Warnings warnings = Warnings.open();
     private final ApplicationContextRunner runner;
     private final BlockingLocks locks;
 
@@ -123,9 +122,12 @@ final class BeanProxiesIT {
         }
     }
 
-    @AfterEach
-    void stopRecording() {
-        warnings.close();
+    /** Hides each finished proxy behind one of another library. */
+    static class LateWrapper implements BeanPostProcessor {
+        @Override
+        public Object postProcessAfterInitialization(Object bean, String name) {
+            return bean instanceof Job job ? (LockedJob) job::run : bean;
+        }
     }
 
     static Stream<Named<UnaryOperator<ApplicationContextRunner>>> beansThatTakeTheLock() {
@@ -144,6 +146,9 @@ final class BeanProxiesIT {
                 bean("a class that inherits the method from outside the interface", new InheritingJob()),
                 bean("a proxy whose target lacks the interface, as a repository's does", repository.getProxy()),
                 bean("a proxy of another library", foreign),
+                Named.of(
+                        "a wrapper of the proxy",
+                        runner -> runner.withBean(LateWrapper.class).withBean("job", Job.class)),
                 Named.of("the product of a factory", runner -> runner.withBean("job", JobFactory.class)),
                 Named.of("a scoped proxy", runner -> runner.withUserConfiguration(ScopedJobs.class)));
     }
@@ -161,10 +166,6 @@ final class BeanProxiesIT {
                         "a wrapped bean",
                         runner -> runner.withBean(Wrapper.class).withBean("job", Job.class)),
                 Named.of(
-                        "a wrapped prototype",
-                        runner -> runner.withBean(Wrapper.class)
-                                .withBean("job", Job.class, Job::new, bean -> bean.setScope("prototype"))),
-                Named.of(
                         "a bean from before the post-processors",
                         runner -> runner.withBean("job", Job.class)
                                 .withBean(BeanFactoryPostProcessor.class, () -> needsTheJob)),
@@ -180,28 +181,31 @@ final class BeanProxiesIT {
 
     @ParameterizedTest
     @MethodSource("beansThatTakeTheLock")
-    void bean_waitsForARival_withoutAWarning(UnaryOperator<ApplicationContextRunner> withJob) {
+    void bean_waitsForARival(UnaryOperator<ApplicationContextRunner> withJob) {
         withJob.apply(runner).run(context -> {
             try (BlockingLease rival = locks.acquire(LOCK)) {
                 assertFails("held", context.getBean("job", Runnable.class)::run);
             }
         });
-
-        assertThat(warnings.with("@WithLock")).isEmpty();
     }
 
     @ParameterizedTest
     @MethodSource("beansThatCannotTakeIt")
-    void beanWithoutTheAdvice_isNamedOnce(UnaryOperator<ApplicationContextRunner> withJob) {
-        withJob.apply(runner).run(context -> {
-            context.getBean("job", Runnable.class).run();
-            context.getBean("job", Runnable.class).run();
-        });
+    void beanWithoutTheAdvice_failsTheStart(UnaryOperator<ApplicationContextRunner> withJob) {
+        withJob.apply(runner)
+                .run(context ->
+                        assertThat(context).getFailure().hasMessageContainingAll("Job.run: ", "bean job has no proxy"));
+    }
 
-        assertThat(warnings.with("@WithLock"))
-                .singleElement()
-                .asString()
-                .contains("Job.run: ", "bean job", "may run unlocked");
+    @Test
+    void prototypeWithoutTheAdvice_isNeverHandedOut() {
+        runner.withBean(Wrapper.class)
+                .withBean("job", Job.class, Job::new, bean -> bean.setScope("prototype"))
+                .run(context -> {
+                    for (int i = 0; i < 2; i++) {
+                        assertThatThrownBy(() -> context.getBean("job")).hasMessageContaining("bean job has no proxy");
+                    }
+                });
     }
 
     @Test
@@ -230,23 +234,19 @@ final class BeanProxiesIT {
     }
 
     @Test
-    void beanMethod_startsWithAWarning() {
+    void beanMethod_failsTheStart() {
         runner.withUserConfiguration(Functions.class)
-                .run(context -> assertThat(context).hasBean("job"));
-
-        assertThat(warnings.with("@WithLock"))
-                .singleElement()
-                .asString()
-                .contains("Functions.job: ", "calls of that bean take no lock");
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .hasMessageContainingAll("Functions.job: ", "the method that does the work"));
     }
 
-    @Test
-    void annotationOnAClass_failsTheStart_unlessAMethodHasItsOwn() {
-        runner.withBean(OnTheClass.class)
-                .run(context ->
-                        assertThat(context).getFailure().hasMessageContainingAll("OnTheClass: ", "on each method"));
-
-        runner.withBean(OnBoth.class).run(context -> assertThat(context).hasNotFailed());
-        assertThat(warnings.with("@WithLock")).singleElement().asString().contains("OnBoth: ", "on each method");
+    @ParameterizedTest
+    @ValueSource(classes = {OnTheClass.class, OnBoth.class})
+    void annotationOnAClass_failsTheStart(Class<?> type) {
+        runner.withBean(type)
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .hasMessageContainingAll(type.getName() + ": ", "on each method"));
     }
 }

@@ -3,21 +3,16 @@ package dev.carabiner.spring;
 import static dev.carabiner.BlockingCall.assertFails;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.carabiner.BlockingCall;
 import dev.carabiner.BlockingLease;
 import dev.carabiner.BlockingLocks;
 import dev.carabiner.SharedMembers;
 import dev.carabiner.ThreeMembers;
-import dev.carabiner.Warnings;
-import dev.carabiner.cluster.TestCluster;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Stream;
 import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -41,7 +36,6 @@ import org.springframework.transaction.annotation.Transactional;
 final class CachesIT {
     private static final String LOCK = "caches/total";
 
-    private final Warnings warnings = Warnings.open();
     private final List<Boolean> heldAtWrites = new CopyOnWriteArrayList<>();
     private final ApplicationContextRunner runner;
     private final BlockingLocks locks;
@@ -126,11 +120,6 @@ final class CachesIT {
         public void read() {}
     }
 
-    @AfterEach
-    void stopRecording() {
-        warnings.close();
-    }
-
     @Test
     void evictionAndPut_precedeTheUnlock() {
         runner.withUserConfiguration(Database.class).withBean(OtherReader.class).run(context -> {
@@ -139,7 +128,6 @@ final class CachesIT {
         });
 
         assertThat(heldAtWrites).containsExactly(true, true);
-        assertThat(warnings.with("@WithLock")).isEmpty();
     }
 
     @Test
@@ -153,71 +141,51 @@ final class CachesIT {
     @Test
     void hit_waitsForNobody() {
         runner.run(context -> {
-            Totals totals = context.getBean(Totals.class);
-            List<Long> loaded = List.of(totals.readAndEvict(), totals.read());
+            long loaded = context.getBean(Totals.class).read();
 
             try (BlockingLease rival = locks.acquire(LOCK)) {
-                assertThat(List.of(totals.read(), totals.readAndEvict())).containsExactlyInAnyOrderElementsOf(loaded);
+                assertThat(context.getBean(Totals.class).read()).isEqualTo(loaded);
             }
         });
-
-        assertWarnsOf("readAndEvict");
-    }
-
-    /** The reader is lazy, and first appears while the writer holds the lock. */
-    @Test
-    void readerWithSync_andAWriter_doNotWaitForEachOther() {
-        runner.withBean(SynchronizedTotals.class, SynchronizedTotals::new, bean -> bean.setLazyInit(true))
-                .run(context -> {
-                    CompletableFuture<BlockingCall<String>> reader = new CompletableFuture<>();
-
-                    assertThat(context.getBean(Totals.class).evict(() -> {
-                                BlockingCall<String> call =
-                                        BlockingCall.start(context.getBean(SynchronizedTotals.class)::read);
-                                TestCluster.awaitUntil(
-                                        "the reader waits for the lock", () -> isInTheLock(call.thread()));
-                                return reader.complete(call);
-                            }))
-                            .isTrue();
-
-                    assertThat(reader.join().result()).isEqualTo("read");
-                });
-
-        assertWarnsOf("evict");
     }
 
     @Test
-    void adviceBetweenTheCacheAndTheTransaction_staysOutsideTheLock() {
-        List<Boolean> heldInAdvice = new CopyOnWriteArrayList<>();
-        NameMatchMethodPointcutAdvisor between = new NameMatchMethodPointcutAdvisor((MethodInterceptor) call -> {
-            heldInAdvice.add(Contexts.isHeld(locks, LOCK));
-            return call.proceed();
+    void eviction_besideCacheable_precedesTheUnlock_alsoAtAHit() {
+        runner.run(context -> {
+            Totals totals = context.getBean(Totals.class);
+            assertThat(totals.readAndEvict()).isEqualTo(totals.readAndEvict());
         });
-        between.setMappedName("evict");
-        between.setOrder(1);
 
-        runner.withBean(Advisor.class, () -> between, bean -> bean.setRole(BeanDefinition.ROLE_INFRASTRUCTURE))
-                .run(context -> {
-                    Totals totals = context.getBean(Totals.class);
-                    assertThat(List.of(totals.evict(() -> 0), totals.evict(() -> 0)))
-                            .containsOnly(true);
-                    assertThat(totals.put(7)).isEqualTo(7);
-                });
-
-        assertThat(heldInAdvice).containsExactly(false, false);
-        assertThat(heldAtWrites).containsExactly(false, false, true);
-        assertWarnsOf("evict");
+        assertThat(heldAtWrites).containsExactly(true, true, true);
     }
 
-    private static boolean isInTheLock(Thread thread) {
-        return Stream.of(thread.getStackTrace())
-                .anyMatch(frame -> frame.getMethodName().equals("tryLock"));
+    @Test
+    void readerWithSync_failsTheStart_evenOfALazyBean() {
+        runner.withBean(SynchronizedTotals.class, SynchronizedTotals::new, bean -> bean.setLazyInit(true))
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .hasMessageContainingAll("$Totals.", "SynchronizedTotals.read reads", "sync = false"));
     }
 
-    private void assertWarnsOf(String method) {
-        assertThat(warnings.with("@WithLock"))
-                .singleElement()
-                .asString()
-                .contains("Totals." + method + ": ", "written after the unlock");
+    @Test
+    void adviceBetweenTheCacheAndTheTransaction_failsTheStart() {
+        withAdviceOn("evict", 1)
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .hasMessageContainingAll("Totals.evict: ", "between the cache and the transaction"));
+    }
+
+    @Test
+    void adviceBeforeTheCache_orOnAReader_isAllowed() {
+        withAdviceOn("evict", -1).run(context -> assertThat(context).hasNotFailed());
+        withAdviceOn("read", 1).run(context -> assertThat(context).hasNotFailed());
+    }
+
+    private ApplicationContextRunner withAdviceOn(String method, int order) {
+        NameMatchMethodPointcutAdvisor advisor =
+                new NameMatchMethodPointcutAdvisor((MethodInterceptor) MethodInvocation::proceed);
+        advisor.setMappedName(method);
+        advisor.setOrder(order);
+        return runner.withBean(Advisor.class, () -> advisor, bean -> bean.setRole(BeanDefinition.ROLE_INFRASTRUCTURE));
     }
 }

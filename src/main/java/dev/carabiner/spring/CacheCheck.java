@@ -1,0 +1,109 @@
+package dev.carabiner.spring;
+
+import java.lang.reflect.Method;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.springframework.beans.DirectFieldAccessor;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.interceptor.CacheAspectSupport;
+import org.springframework.cache.interceptor.CacheOperation;
+import org.springframework.cache.interceptor.CacheableOperation;
+import org.springframework.util.Assert;
+import org.springframework.util.ReflectionUtils;
+
+/** Refuses a locked method whose eviction or put could not precede the unlock. The next holder would read the old value. */
+final class CacheCheck {
+    private final ListableBeanFactory beans;
+    private final CacheAspectSupport advice;
+
+    CacheCheck(ListableBeanFactory beans, CacheAspectSupport advice) {
+        this.beans = beans;
+        this.advice = advice;
+    }
+
+    /** Returns the evictions and puts of a method. */
+    static List<CacheOperation> writes(CacheAspectSupport advice, Method method, Class<?> type) {
+        return operations(advice, method, type)
+                .filter(operation -> !(operation instanceof CacheableOperation))
+                .toList();
+    }
+
+    /** @param lockedMethods for the type of each bean, also of those that have none */
+    void check(Map<Class<?>, List<Method>> lockedMethods) {
+        lockedMethods.forEach((type, methods) -> {
+            for (Method method : methods) {
+                for (CacheOperation write : writes(advice, method, type)) {
+                    lockedMethods.keySet().forEach(other -> requireNoReaderWithSync(other, write, method));
+                    requireImmediate(write, method);
+                }
+            }
+        });
+    }
+
+    /** Such a reader blocks evictions while it loads. If it then waits for the lock, it and the holder wait for each other. */
+    private void requireNoReaderWithSync(Class<?> type, CacheOperation write, Method writer) {
+        for (Method reader : methodsOf(type)) {
+            Assert.state(
+                    operations(advice, reader, type)
+                            .noneMatch(operation -> operation instanceof CacheableOperation read
+                                    && read.isSync()
+                                    && mayOverlap(read.getCacheNames(), write.getCacheNames())),
+                    () -> LockedMethod.describe(writer) + ": " + type.getName() + "." + reader.getName()
+                            + " reads its cache with sync, and so can block the write (expected: sync = false there)");
+        }
+    }
+
+    /**
+     * From Boot 4 on, Redis is written in the background. No public method tells that, none puts a value
+     * at once, and changing the writer would slow the methods that take no lock.
+     */
+    private void requireImmediate(CacheOperation write, Method writer) {
+        boolean isInBackground = managersOf(write)
+                .flatMap(manager -> write.getCacheNames().stream().map(manager::getCache))
+                .filter(Objects::nonNull)
+                .map(Cache::getNativeCache)
+                .map(DirectFieldAccessor::new)
+                .anyMatch(fields -> fields.isReadableProperty("asynchronousWrites")
+                        && Boolean.TRUE.equals(fields.getPropertyValue("asynchronousWrites")));
+        Assert.state(
+                !isInBackground,
+                () -> LockedMethod.describe(writer) + ": Redis would be written after the unlock (expected: a cache"
+                        + " manager with RedisCacheWriter.create(connectionFactory, writer -> writer.immediateWrites()))");
+    }
+
+    private Stream<CacheManager> managersOf(CacheOperation write) {
+        if (!write.getCacheManager().isEmpty()) {
+            return Stream.of(beans.getBean(write.getCacheManager(), CacheManager.class));
+        }
+        ObjectProvider<CacheManager> all = beans.getBeanProvider(CacheManager.class);
+        return Optional.ofNullable(all.getIfUnique()).map(Stream::of).orElseGet(all::stream);
+    }
+
+    /** Without names, a {@code CacheResolver} may choose any cache. */
+    private static boolean mayOverlap(Set<String> read, Set<String> written) {
+        return read.isEmpty() || written.isEmpty() || !Collections.disjoint(read, written);
+    }
+
+    private static List<Method> methodsOf(Class<?> type) {
+        try {
+            return List.of(ReflectionUtils.getUniqueDeclaredMethods(type, ReflectionUtils.USER_DECLARED_METHODS));
+        } catch (IllegalStateException missingClass) {
+            return List.of(); // Spring cannot cache for such a type either.
+        }
+    }
+
+    private static Stream<CacheOperation> operations(CacheAspectSupport advice, Method method, Class<?> type) {
+        return Optional.ofNullable(advice.getCacheOperationSource())
+                .map(source -> source.getCacheOperations(method, type))
+                .orElse(List.of())
+                .stream();
+    }
+}
