@@ -26,6 +26,14 @@ export const unavailable = message => new CarabinerError('unavailable', message)
 export const badRequest = message => new CarabinerError('bad_request', message);
 
 /**
+ * @param {unknown} value
+ * @returns {string} such as `Map`. Unlike `instanceof`, this knows the values of another frame, or of Jest's sandbox
+ */
+export function typeOf(value) {
+  return Object.prototype.toString.call(value).slice('[object '.length, -1);
+}
+
+/**
  * @param {string} field
  * @param {unknown} value
  * @param {string} expected

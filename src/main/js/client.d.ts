@@ -192,7 +192,7 @@ export interface Locks {
    */
   partitions(name: string, count: number, handler: PartitionHandler): Partitions;
   partitions(name: string, count: number, options: PartitionOptions, handler: PartitionHandler): Partitions;
-  /** The state of a lock: its holders and waiters. */
+  /** The state of a lock: its holders and waiters. Rejects as `call` does if their metadata has an integer beyond 2^53. */
   get(name: string): Promise<Record<string, any>>;
   /**
    * The leases and waits of all clients, for the locks whose names begin with `prefix`. Rejects with `too_many` if there
@@ -296,20 +296,23 @@ export class Client {
     owner(key: string, replicas?: number): Promise<{ key: string; owner: string; replicas: string[]; hash: string; version: number }>;
   };
   election(name: string): Election;
-  /** Calls any operation of a member, such as `lock.get` or `members.list`. */
-  call(op: string, args?: Record<string, any>): Promise<Record<string, any>>;
+  /**
+   * Calls any operation of a member, such as `lock.get` or `members.list`. With `bigint`, each integer of the result that
+   * a number cannot hold is a BigInt. Without it, such a result rejects with `internal`, although the call had its effect.
+   */
+  call(op: string, args?: Record<string, any>, options?: { bigint?: boolean }): Promise<Record<string, any>>;
   /**
    * Watches topics: `members`, `ring`, `lock:NAME`, `locks:PREFIX`. The listener gets `watching` with the present
    * state, now and after each change of sockets, then the events, and `ended` with an error if a member refuses
    * the topics. Events can be lost, so the client reads the state every 5 s, and sends `watching` again if it differs
-   * from what the listener was told. Returns a function that ends this.
+   * from what the listener was told. An integer beyond 2^53 is a BigInt. Returns a function that ends this.
    */
   watch(topics: readonly string[], listener: (event: string, data: Record<string, any>) => void): () => void;
   /**
    * Sends a message to an entity that a member hosts and has opened to clients, and resolves with its reply. `wait` is in
    * milliseconds, 30,000 by default. The client never sends the message twice. It rejects with `conflict` if the entity
    * refuses, with `unavailable` if the message was not delivered, and with `internal` if it may have had an effect.
-   * With `bigint`, each integer of the reply that a number cannot hold is a BigInt.
+   * `bigint` works as in `call`. A message that JSON would change, such as one with `NaN`, rejects with `bad_request`.
    */
   request<Reply = unknown>(entity: string, key: string, message: unknown, options?: { wait?: number; bigint?: boolean }): Promise<Reply>;
   /** Tells the listener of each change of `state`. Returns a function that ends this. */

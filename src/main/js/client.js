@@ -15,6 +15,7 @@
 
 import { Addresses } from './addresses.js';
 import { Alarms, Clock, defaultHolder, DISPOSE, newLeaseId, tell, unavailable } from './base.js';
+import { refuseBigInts } from './json.js';
 import { Ending, releaseLateGrant } from './lease.js';
 import { Link, MOVED } from './link.js';
 import { Locks, optionsOf } from './locks.js';
@@ -102,9 +103,13 @@ export class Client {
   }
 
   /** Calls any operation of a member, such as `lock.get` or `members.list`. */
-  async call(op, args = {}) {
+  async call(op, args = {}, { bigint = false } = {}) {
     if (op !== 'lock.acquire' || (args.leaseId ?? null) !== null) {
-      return this.#link.call(op, args);
+      const result = await this.#link.call(op, args);
+      if (!bigint) {
+        refuseBigInts(op, result);
+      }
+      return result;
     }
     const lease = { lock: args.lock, leaseId: newLeaseId() }; // Without an id, a repeat would take another lease.
     try {
@@ -130,12 +135,12 @@ export class Client {
   async request(entity, key, message, options = {}) {
     warnOfIgnored('request', options, ['wait', 'bigint']);
     const { wait, bigint } = options;
-    const { reply } = await this.#link.call('entity.request', { entity, key, message, wait }, { bigint });
+    const { reply } = await this.call('entity.request', { entity, key, message, wait }, { bigint });
     return reply;
   }
 
   election(name) {
-    return new Election(this, this.#watches, name);
+    return new Election(this.locks, this.#link, this.#watches, name);
   }
 
   /**

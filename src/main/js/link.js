@@ -1,13 +1,13 @@
 /** The connection to the members, over one WebSocket after another. */
 
 import { listedUrls } from './addresses.js';
-import { badRequest, CarabinerError, unavailable } from './base.js';
+import { CarabinerError, unavailable } from './base.js';
 import { OwnCluster } from './cluster.js';
 import { Deadlines, FAILOVER_TIMEOUT, failUnanswered } from './deadlines.js';
 import { SlowDials } from './dials.js';
 import { AT_MOST_ONCE, DrainingCalls } from './draining.js';
 import { FailoverPolicy, RENEW_TIMEOUT } from './failover.js';
-import { exactly, parseWithBigInts, unmarkNumbers } from './json.js';
+import { copyArguments, parseExactly, stringifyExactly } from './json.js';
 import { Pauses } from './pauses.js';
 import { CredentialRefusals } from './refusals.js';
 import { ClusterSearch } from './search.js';
@@ -37,8 +37,6 @@ const OVERLAP = 1_000;
 export const MOVED = 4000;
 /** How many requests may be in flight, waits included. */
 const UNANSWERED_LIMIT = 20_000;
-/** How deeply the message for an entity may be nested. */
-const MESSAGE_DEPTH_LIMIT = 64;
 /** The operations that take a `wait`, each with its default. */
 const DEFAULT_WAITS = { __proto__: null, 'lock.acquire': 0, 'entity.request': 30_000 };
 
@@ -73,7 +71,6 @@ export class Link {
   #nextId = 1;
   #calls = new Map();
   #draining = new DrainingCalls();
-  #hasRounded = false;
   #marksLostQuorum = false;
   /** That of the present socket, while it is up. */
   #window = null;
@@ -142,14 +139,14 @@ export class Link {
   }
 
   /**
-   * Resolves with the result. Rejects with a CarabinerError.
+   * Resolves with the result, in which an integer beyond 2^53 is a BigInt. Rejects with a CarabinerError.
    *
    * @param {string} op
    * @param {object} [args]
-   * @param {{bigint?: boolean, onLateGrant?: (granted: any) => void}} [options] `onLateGrant` gets the result of an
+   * @param {{onLateGrant?: (granted: any) => void}} [options] `onLateGrant` gets the result of an
    *   acquire that was given up
    */
-  call(op, args = {}, { bigint = false, onLateGrant } = {}) {
+  call(op, args = {}, { onLateGrant } = {}) {
     return new Promise((resolve, reject) => {
       if (this.#ended) {
         failUnanswered({ op, sentAt: null, reject }, this.#ended);
@@ -161,19 +158,9 @@ export class Link {
         return;
       }
       const wait = op in DEFAULT_WAITS ? Math.max(0, Number(args.wait ?? DEFAULT_WAITS[op]) || 0) : 0;
-      const after = op === 'lock.release' ? args.after ?? 0 : 0;
-      // A copy, because repeats must be the same. What cannot be written as JSON fails here, and not later.
-      const copy = JSON.parse(JSON.stringify(args, op === 'entity.request' ? exactly : undefined));
-      for (const [field, value] of Object.entries(args)) {
-        if (typeof value === 'number' && !Number.isFinite(value)) { // JSON has null for it, which means "not given".
-          throw badRequest(`${field}: ${value} (expected: a finite number)`);
-        }
-      }
-      if (op === 'entity.request' && isDeeperThan(MESSAGE_DEPTH_LIMIT, copy.message)) {
-        // A member reads no id from a frame that is nested too deeply, so its refusal would reach no caller.
-        throw badRequest(`message: nested too deeply (expected: at most ${MESSAGE_DEPTH_LIMIT} levels)`);
-      }
-      const call = { op, args: copy, bigint, wait, after, resolve, reject, onLateGrant, at: this.#clock.now(), sentAt: null };
+      const after = op === 'lock.release' ? Number(args.after ?? 0) : 0;
+      const copy = copyArguments(op, args);
+      const call = { op, args: copy, wait, after, resolve, reject, onLateGrant, at: this.#clock.now(), sentAt: null };
       const id = this.#nextId++;
       this.#calls.set(id, call);
       this.#present(id, call);
@@ -228,7 +215,7 @@ export class Link {
       call.timeout = this.#takesTimeouts ? args.timeout ?? undefined : undefined;
       args = { ...args, timeout: call.timeout };
     }
-    const text = unmarkNumbers(JSON.stringify({ id, op: call.op, args }));
+    const text = stringifyExactly({ id, op: call.op, args });
     if (text.length > this.#frame / 3 && new TextEncoder().encode(text).length > this.#frame) {
       this.#forget(id);
       call.reject(new CarabinerError('too_large', `a request is longer than ${this.#frame} bytes`));
@@ -317,7 +304,7 @@ export class Link {
     this.#silence.heard(this.#clock.now());
     let message;
     try {
-      message = JSON.parse(text);
+      message = parseExactly(text);
     } catch {
       this.#leave('the member sent something other than JSON');
       return;
@@ -325,7 +312,7 @@ export class Link {
     if (message.event) {
       this.#hearEvent(message.event, message.data ?? {});
     } else {
-      this.#hearAnswer(message, text);
+      this.#hearAnswer(message);
     }
     this.#alarms.wake();
   }
@@ -349,7 +336,7 @@ export class Link {
     }
   }
 
-  #hearAnswer(answer, text) {
+  #hearAnswer(answer) {
     const { id, ok, result, error } = answer;
     const call = this.#calls.get(id);
     this.#forget(id);
@@ -368,7 +355,7 @@ export class Link {
         // The member counts the wait from when it got the request; here it began with the call.
         result.waited += Math.round(call.sentAt - call.at);
       }
-      call?.resolve(call.op === 'entity.request' ? this.#replyOf(call, result, text) : result);
+      call?.resolve(result);
       return;
     }
     const { code = 'internal', message = 'no reason given', details } = error ?? {};
@@ -387,21 +374,6 @@ export class Link {
     if (refused && this.#addresses.hasOthers && this.#failover.keepsRefusing(now)) {
       this.#leave('the member keeps refusing requests');
     }
-  }
-
-  /**
-   * @param {{bigint: boolean}} call
-   * @param {object} result
-   * @param {string} text of the whole response
-   * @returns {object}
-   */
-  #replyOf({ bigint }, result, text) {
-    const exact = bigint || !this.#hasRounded ? parseWithBigInts(text) : undefined;
-    if (exact && !bigint) {
-      this.#hasRounded = true;
-      console.warn('the reply of an entity has an integer that a number cannot hold; pass { bigint: true } to request');
-    }
-    return bigint && exact ? exact.result : result;
   }
 
   /**
@@ -442,12 +414,12 @@ export class Link {
     socket.onmessage = ({ data }) => {
       let message;
       try {
-        message = JSON.parse(data);
+        message = parseExactly(data);
       } catch {
         return; // The client may have left the member for this.
       }
       if (this.#calls.get(message?.id)?.drainsOver === socket) {
-        this.#hearAnswer(message, data);
+        this.#hearAnswer(message);
       }
     };
     this.#alarms.after(timeout, end);
@@ -853,16 +825,6 @@ export class Link {
     this.#left = null;
     this.#enter('closed', failure);
   }
-}
-
-/**
- * @param {number} levels
- * @param {unknown} json
- * @returns {boolean}
- */
-function isDeeperThan(levels, json) {
-  return typeof json === 'object' && json !== null
-    && (levels === 0 || Object.values(json).some(part => isDeeperThan(levels - 1, part)));
 }
 
 function isRepeatable({ op, args }) {

@@ -1,6 +1,7 @@
 /** What `client.locks` offers, and the checks of its arguments. */
 
 import { badRequest, CarabinerError, unavailable, wrongType } from './base.js';
+import { refuseBigInts } from './json.js';
 import { Acquisition, lostUnderWork, refusalOfHold, releaseBriefly } from './lease.js';
 import { Partitions } from './partitions.js';
 import { warnOfIgnored } from './trouble.js';
@@ -325,8 +326,10 @@ export class Locks {
   }
 
   /** The state of a lock: its holders and waiters. */
-  get(name) {
-    return this.#context.link.call('lock.get', { lock: name });
+  async get(name) {
+    const state = await this.#context.link.call('lock.get', { lock: name });
+    refuseBigInts('lock.get', state);
+    return state;
   }
 
   /**

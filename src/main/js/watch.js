@@ -10,24 +10,26 @@ export const ELECTIONS = 'election/';
 
 /** An election: the client that holds the lock `election/NAME` leads. */
 export class Election {
-  #client;
+  #locks;
+  #link;
   #watches;
   #lock;
 
-  constructor(client, watches, name) {
-    this.#client = client;
+  constructor(locks, link, watches, name) {
+    this.#locks = locks;
+    this.#link = link;
     this.#watches = watches;
     this.#lock = ELECTIONS + name;
   }
 
   /** Waits until this client leads, and runs the callback, which leads until it ends or `lease.signal` aborts. */
   campaign(options, callback) {
-    return this.#client.locks.request(this.#lock, options, callback);
+    return this.#locks.request(this.#lock, options, callback);
   }
 
   /** The leader as `{holder, token}`, or null. */
   async leader() {
-    return leaderIn(await this.#client.locks.get(this.#lock));
+    return leaderIn(await this.#read());
   }
 
   /** Tells the listener who leads, now and after each change. Returns a function that ends this. */
@@ -47,13 +49,18 @@ export class Election {
         tell(data.state[`lock:${this.#lock}`]);
       } else if (event === 'lock.changed') {
         // After a failure, the next read of the watch tells it.
-        this.#client.locks.get(this.#lock).then(document => question === asked && tell(document), () => {});
+        this.#read().then(document => question === asked && tell(document), () => {});
       }
     }, { everyRead: true });
     return () => {
       asked++;
       stop();
     };
+  }
+
+  /** Not with `locks.get`, which the metadata of a candidate could fail. */
+  #read() {
+    return this.#link.call('lock.get', { lock: this.#lock });
   }
 }
 

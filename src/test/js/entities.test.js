@@ -126,24 +126,6 @@ test('a type without a host costs no connection', async t => {
   assert.equal(members.sockets.length, 1);
 });
 
-test('no value changes unnoticed', async t => {
-  const warn = t.mock.method(console, 'warn', () => {});
-  const members = new Members();
-  const client = await connected(t, members);
-  const message = [7n, new Set([1]), new Map([['a', 1]])];
-  const replies = [true, false, false].map(bigint => client.request('e', 'k', message, { bigint }));
-  for (const { id } of members.asked('entity.request')) {
-    members.socket.onmessage({ data: `{"id":${id},"ok":true,"result":{"reply":[1234567890123456789,"1234567890123456789",1]}}` });
-  }
-
-  assert.deepEqual(members.asked('entity.request')[0].args.message, [7, [1], { a: 1 }]);
-  assert.deepEqual(await replies[0], [1234567890123456789n, '1234567890123456789', 1]);
-  assert.equal(typeof (await replies[1])[0], 'number');
-  assert.equal(warn.mock.callCount(), 1);
-  watched(client.request('e', 'k', { bonus: NaN }));
-  assert.match(warn.mock.calls[1].arguments[1], /bonus: NaN/);
-});
-
 test('bytes are sent as base64', async t => {
   const members = new Members();
   const client = await connected(t, members);

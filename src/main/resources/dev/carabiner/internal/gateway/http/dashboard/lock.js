@@ -173,7 +173,7 @@ function createHolder(holder) {
     ...(holder.permits > 1 ? [['Permits', make('dd', {}, number(holder.permits))]] : []),
     ...Object.entries(holder.metadata).map(([name, value]) => [
       name,
-      make('dd', { class: 'code' }, typeof value === 'string' ? value : JSON.stringify(value)),
+      make('dd', { class: 'code' }, typeof value === 'string' ? value : JSON.stringify(value, withBigInts)),
     ]),
   ];
   made.element = make(
@@ -185,4 +185,9 @@ function createHolder(holder) {
     make('dl', { class: 'facts' }, ...facts.map(([name, value]) => make('div', {}, make('dt', {}, name), value))),
   );
   return made;
+}
+
+/** Lets `JSON.stringify` write an integer beyond 2^53. Older browsers show it in quotes. */
+function withBigInts(_, value) {
+  return typeof value === 'bigint' ? JSON.rawJSON?.(String(value)) ?? String(value) : value;
 }

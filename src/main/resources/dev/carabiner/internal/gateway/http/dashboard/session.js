@@ -98,7 +98,7 @@ export class Session {
   }
 
   call(op, args) {
-    return this.#client.call(op, args);
+    return this.#client.call(op, args, { bigint: true });
   }
 
   /** Calls an operation over HTTP, which needs no welcome. With `args`, it is a POST. */
