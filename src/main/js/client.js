@@ -17,11 +17,12 @@ import { Addresses } from './addresses.js';
 import { Alarms, Clock, defaultHolder, DISPOSE, newLeaseId, tell, unavailable } from './base.js';
 import { refuseBigInts } from './json.js';
 import { Ending, releaseLateGrant } from './lease.js';
-import { Link, MOVED } from './link.js';
+import { Link } from './link.js';
 import { Locks, optionsOf } from './locks.js';
 import { leavePage } from './page.js';
 import { RenewalSchedule } from './renewals.js';
 import { RetryQueue } from './retries.js';
+import { MOVED } from './socket.js';
 import { warnOfIgnored } from './trouble.js';
 import { Election, ELECTIONS, Watches } from './watch.js';
 

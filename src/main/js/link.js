@@ -12,6 +12,7 @@ import { Pauses } from './pauses.js';
 import { CredentialRefusals } from './refusals.js';
 import { ClusterSearch } from './search.js';
 import { Silence } from './silence.js';
+import { closeSocket, MOVED } from './socket.js';
 import { warnOnce } from './trouble.js';
 import { SendWindow } from './window.js';
 
@@ -33,8 +34,6 @@ const LEARNED_CONNECT_TIMEOUT = 2_000;
 const TICK_INTERVAL = 100;
 /** How long an abandoned socket stays open after the next one has opened, so that waits keep their places. */
 const OVERLAP = 1_000;
-/** The close code of a socket whose client goes on over another one. */
-export const MOVED = 4000;
 /** How many requests may be in flight, waits included. */
 const UNANSWERED_LIMIT = 20_000;
 /** The operations that take a `wait`, each with its default. */
@@ -104,7 +103,7 @@ export class Link {
     this.#user = user;
     this.#addresses = addresses;
     this.#cluster = new OwnCluster(addresses.given);
-    this.#slowDials = new SlowDials(alarms, closeEarly);
+    this.#slowDials = new SlowDials(alarms, closeSocket);
     this.#connect();
     this.#watch();
   }
@@ -266,7 +265,7 @@ export class Link {
     this.#isSocketRefused = false;
     socket.onmessage = ({ data }) => this.#hear(socket, data);
     socket.onclose = ({ code, reason }) => this.#closed(socket, code, reason);
-    // Node 22 fires no close after a failed connect. Where one follows, it comes first, and its code counts.
+    // Some libraries fire no close after a failed connect [R1]. Where one follows, it comes first, and its code counts.
     socket.onerror = () => this.#alarms.after(0, () => this.#closed(socket, 1006, 'the connection failed'));
   }
 
@@ -280,7 +279,7 @@ export class Link {
       this.#cancelPause();
       this.#limitWelcome();
       if (overtaken) {
-        closeEarly(overtaken);
+        closeSocket(overtaken);
       }
     }
     if (socket === this.#socket) {
@@ -403,7 +402,7 @@ export class Link {
     }
     const end = () => {
       if (socket !== this.#left) { // That one keeps the places of the waits, until another socket carries them.
-        closeEarly(socket, MOVED);
+        closeSocket(socket, MOVED);
       }
       for (const [id, call] of [...this.#calls].filter(([, each]) => each.drainsOver === socket)) {
         this.#forget(id);
@@ -545,7 +544,7 @@ export class Link {
     }
     this.#cancelTimeout();
     const { credential = null } = this.#options;
-    const context = { clock: this.#clock, alarms: this.#alarms, cluster, open: url => this.#open(url), close: closeEarly };
+    const context = { clock: this.#clock, alarms: this.#alarms, cluster, open: url => this.#open(url), close: closeSocket };
     this.#search = new ClusterSearch(context, member, found => this.#endSearch(found));
     this.#search.start(urls, typeof credential === 'function' ? this.#credential : credential);
   }
@@ -560,7 +559,7 @@ export class Link {
     this.#listenTo(member.socket);
     this.#silence.heard(this.#clock.now());
     if (member.socket !== first) {
-      closeEarly(first);
+      closeSocket(first);
       this.#addresses.moveTo(member.url);
       this.#hearEvent('hello', member.hello ?? {}); // Authenticates again, to learn the identity and its expiry.
     }
@@ -608,8 +607,8 @@ export class Link {
 
   /** @param {WebSocket | null} socket stays open if it owes replies, until {@link #awaitReplies} closes it */
   #closeLeft(socket) {
-    if (![...this.#calls.values()].some(call => call.drainsOver === socket)) {
-      socket?.close(MOVED, 'the client has moved to another socket');
+    if (socket && ![...this.#calls.values()].some(call => call.drainsOver === socket)) {
+      closeSocket(socket, MOVED);
     }
   }
 
@@ -628,7 +627,7 @@ export class Link {
         this.#awaitReplies(socket, new Set(sent.map(([id]) => String(id))), LEFT_DRAIN_TIMEOUT);
       }
     } else {
-      closeEarly(socket);
+      closeSocket(socket);
     }
     this.#closed(socket, 0, reason);
   }
@@ -818,7 +817,7 @@ export class Link {
     calls.forEach(call => failUnanswered(call, failure));
     for (const socket of [this.#socket, this.#left]) {
       if (socket) {
-        closeEarly(socket, code);
+        closeSocket(socket, code);
       }
     }
     this.#socket = null;
@@ -848,13 +847,4 @@ function detailsInMessage(code, message) {
   const unknown = code === 'bad_request' && /^(\w+): unknown field/.exec(message);
   const inUse = code === 'conflict' && /mode permit and limit (\d+)$/.exec(message);
   return { ...(unknown && { field: unknown[1], unknown: true }), ...(inUse && { limit: Number(inUse[1]) }) };
-}
-
-/** Closes a socket that may still be connecting, of which some libraries complain. */
-function closeEarly(socket, code = 1000) {
-  try {
-    socket.close(code);
-  } catch {
-    socket.onopen = () => socket.close(code);
-  }
 }

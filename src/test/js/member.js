@@ -104,7 +104,7 @@ export class Members {
   /** What the welcome of a host says otherwise. */
   welcomes = {};
   accepts = true;
-  /** The hosts that refuse connections as Node 22 reports it: with `error`, and no `close`. */
+  /** The hosts that refuse connections as some libraries report it: with `error`, and no `close`. */
   dead = [];
   /** How long the handshake takes, by host. */
   delays = {};
