@@ -45,6 +45,24 @@ export function wrongType(field, value, expected) {
 }
 
 /**
+ * Reads options as Web Locks does: null stands for none, and inherited ones count. Unlike there, a typo is an error.
+ *
+ * @param {unknown} options
+ * @param {string[]} known
+ * @returns {Record<string, any>}
+ */
+export function pick(options, known) {
+  if (typeof (options ?? {}) !== 'object') {
+    throw new TypeError(`options: a ${typeof options} (expected: an object)`); // It may be a credential.
+  }
+  const unknown = Object.keys(options ?? {}).find(key => !known.includes(key));
+  if (unknown) {
+    throw new TypeError(`${unknown}: unknown option (expected: ${known.filter(key => key !== 'steal').join(', ')})`);
+  }
+  return Object.fromEntries(known.map(key => [key, options?.[key]]).filter(([, value]) => value !== undefined));
+}
+
+/**
  * Milliseconds since some moment. Goes on while the machine sleeps, in which the monotonic clock of a
  * browser may stand still [H5]. Compare differences only.
  */

@@ -14,7 +14,7 @@
  */
 
 import { Addresses } from './addresses.js';
-import { Alarms, Clock, defaultHolder, DISPOSE, newLeaseId, tell, unavailable } from './base.js';
+import { Alarms, Clock, defaultHolder, DISPOSE, newLeaseId, pick, tell, unavailable } from './base.js';
 import { refuseBigInts } from './json.js';
 import { Ending, releaseLateGrant } from './lease.js';
 import { Link } from './link.js';
@@ -23,7 +23,6 @@ import { leavePage } from './page.js';
 import { RenewalSchedule } from './renewals.js';
 import { RetryQueue } from './retries.js';
 import { MOVED } from './socket.js';
-import { warnOfIgnored } from './trouble.js';
 import { Election, ELECTIONS, Watches } from './watch.js';
 
 export { CarabinerError } from './base.js';
@@ -104,7 +103,8 @@ export class Client {
   }
 
   /** Calls any operation of a member, such as `lock.get` or `members.list`. */
-  async call(op, args = {}, { bigint = false } = {}) {
+  async call(op, args = {}, options = {}) {
+    const { bigint } = pick(options, ['bigint']);
     if (op !== 'lock.acquire' || (args.leaseId ?? null) !== null) {
       const result = await this.#link.call(op, args);
       if (!bigint) {
@@ -134,8 +134,7 @@ export class Client {
    * @returns {Promise<any>}
    */
   async request(entity, key, message, options = {}) {
-    warnOfIgnored('request', options, ['wait', 'bigint']);
-    const { wait, bigint } = options;
+    const { wait, bigint } = pick(options, ['wait', 'bigint']);
     const { reply } = await this.call('entity.request', { entity, key, message, wait }, { bigint });
     return reply;
   }
@@ -270,6 +269,6 @@ export function connect(urls = '.', options = {}) {
   if (!(options.WebSocket ?? globalThis.WebSocket)) {
     throw new TypeError('WebSocket: this runtime has none (expected: the option WebSocket, or Node 26)');
   }
-  warnOfIgnored('connect', options, ['credential', 'holder', 'onClose', 'discover', 'WebSocket']);
+  pick(options, ['credential', 'holder', 'onClose', 'discover', 'WebSocket']);
   return new Client(Array.isArray(urls) ? urls : [urls], options);
 }

@@ -1,10 +1,10 @@
 /** What `client.locks` offers, and the checks of its arguments. */
 
-import { badRequest, CarabinerError, unavailable, wrongType } from './base.js';
+import { badRequest, CarabinerError, pick, unavailable, wrongType } from './base.js';
 import { refuseBigInts } from './json.js';
 import { Acquisition, lostUnderWork, refusalOfHold, releaseBriefly } from './lease.js';
 import { Partitions } from './partitions.js';
-import { warnOfIgnored } from './trouble.js';
+import { warnOnce } from './trouble.js';
 
 /** How many locks a caller may acquire together, and how many bytes of UTF-8 a name may have. */
 const SET_LIMIT = 100;
@@ -70,24 +70,6 @@ const OPTIONS = ['mode', 'ttl', 'wait', 'ifAvailable', 'signal', 'holder', 'meta
   'limit', 'atLeast', 'atMost', 'holding', 'otherLimits'];
 
 /**
- * Reads options as Web Locks does: null stands for none, and inherited ones count. Unlike there, a typo is an error.
- *
- * @param {unknown} options
- * @param {string[]} known
- * @returns {Record<string, any>}
- */
-function pick(options, known) {
-  if (typeof (options ?? {}) !== 'object') {
-    throw wrongType('options', options, 'an object');
-  }
-  const unknown = Object.keys(options ?? {}).find(key => !known.includes(key));
-  if (unknown) {
-    throw new TypeError(`${unknown}: unknown option (expected: ${known.filter(key => key !== 'steal').join(', ')})`);
-  }
-  return Object.fromEntries(known.map(key => [key, options?.[key]]).filter(([, value]) => value !== undefined));
-}
-
-/**
  * Throws if no member could accept these options.
  *
  * @param {unknown} options
@@ -126,7 +108,7 @@ export function optionsOf(options) {
     throw wrongType('signal', signal, 'an AbortSignal');
   }
   if (given.ifAvailable && given.wait > 0) {
-    warnOfIgnored('ifAvailable', given, OPTIONS.filter(key => key !== 'wait'));
+    warnOnce('ifAvailable ignores the option wait');
   }
   // A null would take the place of this client's default, and the member would then apply its own.
   ['onClose', 'holder'].filter(key => given[key] === null).forEach(key => delete given[key]);
@@ -298,8 +280,7 @@ export class Locks {
   /** A lock that as many clients can hold at once as it has permits. */
   semaphore(name, limit) {
     const settings = options => {
-      const given = optionsOf(options);
-      warnOfIgnored('a semaphore', given, OPTIONS.filter(key => key !== 'mode' && key !== 'limit'));
+      const given = pick(options, [...OPTIONS, 'steal'].filter(key => key !== 'mode' && key !== 'limit'));
       return { permits: 1, ...given, mode: 'permit', limit };
     };
     return {

@@ -72,20 +72,6 @@ export class TroubleLog {
 const warned = new Set();
 const WARNED_LIMIT = 100;
 
-/**
- * Warns once of each option that a call ignores. To refuse it would break programs that run today.
- *
- * @param {string} call
- * @param {object | null | undefined} options
- * @param {string[]} known
- */
-export function warnOfIgnored(call, options, known) {
-  const given = typeof options === 'string' ? ['(a string)'] : Object.keys(options ?? {});
-  for (const key of given.filter(each => !known.includes(each))) {
-    warnOnce(`${call} ignores the option ${key} (expected: ${known.join(', ')})`);
-  }
-}
-
 /** @param {string} warning */
 export function warnOnce(warning) {
   if (!warned.has(warning) && warned.size < WARNED_LIMIT) {

@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { afterEach, beforeEach, test } from 'node:test';
+import { inspect } from 'node:util';
 import { connect } from '../../main/js/client.js';
 import { Members, time, watched } from './member.js';
 
@@ -94,16 +95,29 @@ test('a wrong credential fails the calls that await the first connection at once
   assert.equal(lease.failure.code, 'unauthenticated');
 });
 
-test('each ignored option gets one warning', async context => {
-  const warn = context.mock.method(console, 'warn', () => {});
-  members.on['entity.request'] = () => ({ reply: 1 });
-  await start({ token: 'secret' });
-  await client.request('e', 'k', 1, { timeout: 5 });
-  await client.request('e', 'k', 1, { timeout: 5 });
-  await client.locks.semaphore('s', 2).acquire({ limit: 3 });
-  await client.locks.acquire('a', { ifAvailable: true, wait: 5 });
+test('an option that would be ignored is refused', async () => {
+  const { WebSocket } = members;
+  await start();
 
-  assert.deepEqual(warn.mock.calls.map(call => /option (\w+)/.exec(call.arguments[1])[1]), ['token', 'timeout', 'limit', 'wait']);
-  assert.throws(() => connect([], { WebSocket: members.WebSocket }), /urls: none/);
-  assert.throws(() => connect('10.0.0.1:8080', { WebSocket: members.WebSocket }), /url: 10.0.0.1:8080 .expected/);
+  assert.throws(() => connect('http://a:8080', { WebSocket, token: 'secret' }).close(), { name: 'TypeError', message: /^token: unknown option/ });
+  await assert.rejects(client.request('e', 'k', 1, { timeout: 5 }), /timeout: unknown option/);
+  await assert.rejects(client.call('counter.get', { counter: 'c' }, { bigInt: true }), /bigInt: unknown option/);
+  await assert.rejects(client.locks.semaphore('s', 2).acquire({ limit: 3 }), /limit: unknown option/);
+  await assert.rejects(client.locks.semaphore('s', 2).acquire({ mode: 'shared' }), /mode: unknown option/);
+  assert.throws(() => connect([], { WebSocket }), /urls: none/);
+  assert.throws(() => connect('10.0.0.1:8080', { WebSocket }), /url: 10.0.0.1:8080 .expected/);
+});
+
+test('no copy of a client, a lease or an error has the credential', async () => {
+  await start();
+  const lease = await client.locks.acquire('a');
+  refusing = ['shop_a', 'b'];
+  members.socket.end(4401);
+  const refused = watched(client.locks.get('a'));
+  await time.pass(11_000);
+
+  const copies = [client, client.locks, client.election('e'), lease, refused.failure]
+    .flatMap(value => [inspect(value, { showHidden: true, getters: true, depth: null }), JSON.stringify(value)]);
+  assert.doesNotMatch(copies.join(), /secret/);
+  assert.throws(() => connect([], 'secret'), { message: 'options: a string (expected: an object)' });
 });

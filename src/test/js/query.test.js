@@ -39,6 +39,6 @@ test('query refuses more locks than that, and does not read them all', async () 
 });
 
 test('query refuses what is not its options, instead of listing all locks', async () => {
-  await assert.rejects(client.locks.query('orders/'), new TypeError('options: orders/ (expected: an object)'));
+  await assert.rejects(client.locks.query('orders/'), new TypeError('options: a string (expected: an object)'));
   await assert.rejects(client.locks.query({ name: 'a' }), new TypeError('name: unknown option (expected: prefix)'));
 });
