@@ -39,6 +39,11 @@ export function listedUrls(urls) {
   });
 }
 
+/** @param {string} url */
+function isLoopback(url) {
+  return /^(localhost|\[::1]|127(\.\d+){3})$/.test(new URL(url).hostname);
+}
+
 /** Where the members are, and which one comes next. */
 export class Addresses {
   #own;
@@ -49,19 +54,22 @@ export class Addresses {
   #tried = 0;
   #at;
   #discovers;
+  #hasCredential;
   #backoff = new Backoff(200, 5_000);
 
   /**
    * @param {(string | URL)[]} urls of the gateways that the application gave
    * @param {boolean} discovers whether to use the members that a member names
+   * @param {boolean} [hasCredential]
    */
-  constructor(urls, discovers) {
+  constructor(urls, discovers, hasCredential = false) {
     if (urls.length === 0) {
       throw new TypeError('urls: none (expected: at least one)');
     }
     this.#own = [...new Set(urls.flatMap(url => String(url).split(/,(?=\s*\w+:\/\/)/)).map(socketUrl))];
     this.#at = Math.floor(Math.random() * this.#own.length);
     this.#discovers = discovers;
+    this.#hasCredential = hasCredential;
   }
 
   get current() {
@@ -94,17 +102,26 @@ export class Addresses {
   }
 
   /**
-   * Adds the members that a member has named, except those that a page of this kind could not reach.
+   * Adds the members that a member has named, except those that are unsafe to dial.
    * @param {string[]} urls from `listedUrls`
    */
   learn(urls) {
     if (this.#discovers) {
       const here = this.current;
-      const secure = this.#own.some(url => url.startsWith('wss:'));
-      this.#learned = urls.filter(url => !this.#own.includes(url) && (!secure || url.startsWith('wss:')));
+      // A loopback address means the host of the member. On this one, anything may listen there.
+      this.#learned = urls.filter(url => !this.#own.includes(url) && !this.#weakens(url) && (isLoopback(here) || !isLoopback(url)));
       this.moveTo(here);
       this.#everLearned = [...this.#learned];
     }
+  }
+
+  /**
+   * @param {string} url
+   * @returns {boolean} whether it would expose more than the given addresses do
+   */
+  #weakens(url) {
+    return !url.startsWith('wss:') && (this.#own.some(own => own.startsWith('wss:'))
+      || (this.#hasCredential && !isLoopback(url) && this.#own.every(isLoopback)));
   }
 
   /** @returns {string[]} all addresses. The learned ones that have failed are among them again */

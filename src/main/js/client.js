@@ -44,7 +44,8 @@ export class Client {
   #closing = null;
 
   constructor(urls, options) {
-    const addresses = new Addresses(urls, options.discover ?? true); // May throw, so before any timer is set.
+    // May throw, so before any timer is set.
+    const addresses = new Addresses(urls, options.discover ?? true, Boolean(options.credential));
     const clock = new Clock();
     this.#alarms = new Alarms(clock);
     this.#context = {

@@ -121,3 +121,24 @@ test('no copy of a client, a lease or an error has the credential', async () => 
   assert.doesNotMatch(copies.join(), /secret/);
   assert.throws(() => connect([], 'secret'), { message: 'options: a string (expected: an object)' });
 });
+
+for (const [given, credential, listed, isDialed] of [
+  ['http://127.0.0.1', 'secret', 'http://10.0.0.2', false],
+  ['http://localhost', () => 'secret', 'http://b', false],
+  ['http://[::1]', 'secret', 'https://b', true],
+  ['http://127.0.0.1', 'secret', 'http://127.0.0.2', true],
+  ['http://127.0.0.1', undefined, 'http://b', true],
+  ['http://a', 'secret', 'http://b', true],
+  ['http://a', 'secret', 'http://127.0.0.1', false],
+]) {
+  test(`a client of ${given} with ${credential ? 'a' : 'no'} credential ${isDialed ? 'dials' : 'skips'} the listed ${listed}`, async () => {
+    members.authenticated = !credential;
+    members.welcome = { ...members.welcome, members: [listed] };
+    client = connect(given, { WebSocket: members.WebSocket, credential });
+    await time.pass(2_000);
+    members.socket.end(1001);
+    await time.pass(200);
+
+    assert.equal(new URL(client.url).host, new URL(isDialed ? listed : given).host);
+  });
+}
