@@ -1,6 +1,6 @@
 /** What `client.locks` offers, and the checks of its arguments. */
 
-import { badRequest, CarabinerError, pick, unavailable, wrongType } from './base.js';
+import { badRequest, CarabinerError, pick, typeOf, unavailable, wrongType } from './base.js';
 import { refuseBigInts } from './json.js';
 import { Acquisition, lostUnderWork, refusalOfHold, releaseBriefly } from './lease.js';
 import { Partitions } from './partitions.js';
@@ -349,6 +349,9 @@ function optionsAndWork(options, callback) {
   const [given, work] = typeof options === 'function' ? [{}, options] : [options, callback];
   if (typeof work !== 'function') {
     throw wrongType('callback', work ?? 'missing', 'a function that receives the lease');
+  }
+  if (typeOf(work).endsWith('GeneratorFunction')) {
+    throw wrongType('callback', work, 'a plain or async function; a generator would run after the release');
   }
   return [optionsOf(given), work];
 }

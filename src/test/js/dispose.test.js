@@ -57,3 +57,9 @@ test('the end of the block closes a client, which releases its leases', async ()
 
   assert.deepEqual([client.state, members.asked('lock.release').length], ['closed', 1]);
 });
+
+test('a generator is no callback, because its body would run after the release', async () => {
+  for (const generator of [function* () {}, async function* () {}]) {
+    await assert.rejects(client.locks.request('b', generator), { name: 'TypeError', message: /^callback: .*GeneratorFunction/ });
+  }
+});
