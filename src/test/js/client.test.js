@@ -384,7 +384,9 @@ test('close releases leases, gives up waits, and ends all calls', async () => {
 
 test('arguments that are no JSON fail their own call, and no other', async () => {
   client = connect('http://a:8080', { WebSocket: members.WebSocket });
-  const bad = watched(client.locks.acquire('a', { metadata: { order: 42n } }));
+  const metadata = {};
+  metadata.self = metadata;
+  const bad = watched(client.locks.acquire('a', { metadata }));
   const good = watched(client.locks.acquire('b'));
   await time.pass(100);
 
