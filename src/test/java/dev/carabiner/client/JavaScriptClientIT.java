@@ -1,6 +1,5 @@
 package dev.carabiner.client;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.Platform;
@@ -9,7 +8,6 @@ import dev.carabiner.ThreeWithVictim;
 import dev.carabiner.build.Programs;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.internal.gateway.RawPeer;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -46,24 +44,14 @@ final class JavaScriptClientIT {
     }
 
     @Test
-    void package_packedWithNpm_isComplete() throws Exception {
+    void package_installedFromThePackedFile_worksInCommonJs() throws Exception {
         Platform.assumeShell();
         Programs.require("npm");
-        List<String> expected = new ArrayList<>(List.of("client.d.ts", "package.json", "README.md", "LICENSE"));
-        try (Stream<Path> files = Files.list(Path.of("src/main/js"))) {
-            files.map(file -> file.getFileName().toString())
-                    .filter(name -> name.endsWith(".js"))
-                    .forEach(expected::add);
+        Programs.require(Files.isDirectory(Path.of(".ci/node_modules/jest")), "Jest in .ci/node_modules");
+
+        try (ThreeMembers cluster = ThreeMembers.start(1, 0, Map.of())) {
+            assertPasses(JavaScript.start("packed.js", cluster.urls().get(0)));
         }
-
-        Process pack = new ProcessBuilder("npm", "pack", "--dry-run", "--json", "--offline")
-                .directory(Path.of("src/main/js").toFile())
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
-                .start();
-
-        JsonObject packed = new JsonArray(new String(pack.getInputStream().readAllBytes(), UTF_8)).getJsonObject(0);
-        assertThat(packed.getJsonArray("files").stream().map(file -> ((JsonObject) file).getString("path")))
-                .containsExactlyInAnyOrderElementsOf(expected);
         assertThat(Path.of("src/main/js/LICENSE")).hasSameTextualContentAs(Path.of("LICENSE"));
     }
 
