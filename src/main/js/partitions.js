@@ -1,7 +1,7 @@
 /** One participant in a group of partitions. It follows the section "Partitions" on the page "WebSocket". */
 
 import { Backoff, badRequest, CarabinerError, DISPOSE, tell, unavailable, wrongType } from './base.js';
-import { HandlerCalls } from './calls.js';
+import { HandlerCalls } from './handlers.js';
 import { isPassing, releaseBriefly } from './lease.js';
 import { Probation } from './probation.js';
 import { PartitionRun } from './run.js';
@@ -23,7 +23,7 @@ import { VACANCY_LIMIT, VacancyAlarm } from './vacancy.js';
  * @property {boolean} hasAbandonedWork
  * @property {boolean} closing
  * @property {boolean} closed
- * @property {import('./calls.js').HandlerCall} [handlerCall]
+ * @property {import('./handlers.js').HandlerCall} [handlerCall]
  */
 
 const PARTITION_LIMIT = 4_096;

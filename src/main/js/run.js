@@ -9,7 +9,7 @@ const START_TIMEOUT = 20_000;
  * @typedef {object} RunContext what the runs of one participant share
  * @property {import('./base.js').Clock} clock
  * @property {import('./base.js').Alarms} alarms
- * @property {import('./calls.js').HandlerCalls} calls
+ * @property {import('./handlers.js').HandlerCalls} calls
  */
 
 export class PartitionRun {

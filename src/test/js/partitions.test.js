@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { HandlerCalls } from '../../main/js/calls.js';
+import { HandlerCalls } from '../../main/js/handlers.js';
 import { connect } from '../../main/js/client.js';
 import { PartitionRun } from '../../main/js/run.js';
 import { Share } from '../../main/js/share.js';
