@@ -85,7 +85,7 @@ export class Client {
       get: () => this.call('ring.get'),
       owner: (key, replicas = 1) => this.call('ring.owner', { key, replicas }),
     };
-    this.#link = new Link(addresses, options, clock, this.#alarms, {
+    this.#link = new Link(addresses, options, { clock, alarms: this.#alarms }, {
       identified: ({ subject, scopes, expires }) => (this.identity = { subject, scopes, expires }),
       up: welcome => this.#up(welcome),
       followed: () => [...this.#context.leases].forEach(lease => lease.lose('gone')),

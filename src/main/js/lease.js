@@ -1,7 +1,7 @@
 /** One lease, from its acquire to its release or loss. */
 
+import { isTooOld } from './answers.js';
 import { Backoff, badRequest, CarabinerError, DISPOSE, MARGIN, newLeaseId, unavailable } from './base.js';
-import { isTooOld } from './link.js';
 
 /** How long the client looks for an answer to an acquire whose wait is shorter. */
 const ACQUIRE_TIMEOUT = 2_000;

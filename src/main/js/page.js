@@ -5,7 +5,7 @@ const FREEZE_TIMEOUT = 1_000;
 /** Browsers limit the number of such requests, and their bodies to 64 KiB together. This leaves most to the page. */
 const KEEPALIVE_LIMIT = 200;
 
-/** @typedef {{url: string, credential: string | null, calls: {op: string, args: {lock: string}}[]}} Stranded */
+/** @typedef {{url: string, credential: string | null, calls: {op: string, args: Record<string, any>}[]}} Stranded */
 
 /**
  * @typedef {object} PageContext what the parts of a client share
