@@ -13,10 +13,10 @@
  * documentation. Marks such as [H1] name the rule that a line is there for.
  */
 
+import { AcquireRequest } from './acquire.js';
 import { Addresses } from './addresses.js';
-import { Alarms, Clock, defaultHolder, DISPOSE, newLeaseId, pick, tell, unavailable } from './base.js';
+import { Alarms, Clock, defaultHolder, DISPOSE, pick, tell, unavailable } from './base.js';
 import { refuseBigInts } from './json.js';
-import { Ending, releaseLateGrant } from './lease.js';
 import { Link } from './link.js';
 import { Locks, optionsOf } from './locks.js';
 import { leavePage } from './page.js';
@@ -106,23 +106,13 @@ export class Client {
   /** Calls any operation of a member, such as `lock.get` or `members.list`. */
   async call(op, args = {}, options = {}) {
     const { bigint } = pick(options, ['bigint']);
-    if (op !== 'lock.acquire' || (args.leaseId ?? null) !== null) {
-      const result = await this.#link.call(op, args);
-      if (!bigint) {
-        refuseBigInts(op, result);
-      }
-      return result;
+    const result = await (op === 'lock.acquire' && (args.leaseId ?? null) === null
+      ? new AcquireRequest(this.#context, args.lock, args.ttl).sendOnce(args)
+      : this.#link.call(op, args));
+    if (!bigint) {
+      refuseBigInts(op, result);
     }
-    const lease = { lock: args.lock, leaseId: newLeaseId() }; // Without an id, a repeat would take another lease.
-    try {
-      return await this.#link.call(op, { ...args, ...lease }, { onLateGrant: late => releaseLateGrant(this.#context, late) });
-    } catch (failure) {
-      if (failure.code === 'unavailable' || failure.code === 'internal') {
-        // The lock may have been granted, and the caller has no id with which to cancel it [L4].
-        void new Ending(this.#context, args.ttl ?? 30_000, () => this.#link.call('lock.cancel', lease));
-      }
-      throw failure;
-    }
+    return result;
   }
 
   /**

@@ -1,7 +1,9 @@
 /** One lease, from its acquire to its release or loss. */
 
+import { AcquireRequest } from './acquire.js';
 import { isTooOld } from './answers.js';
-import { Backoff, badRequest, CarabinerError, DISPOSE, MARGIN, newLeaseId, unavailable } from './base.js';
+import { Backoff, badRequest, CarabinerError, DISPOSE, MARGIN, unavailable } from './base.js';
+import { Ending } from './ending.js';
 
 /** How long the client looks for an answer to an acquire whose wait is shorter. */
 const ACQUIRE_TIMEOUT = 2_000;
@@ -12,70 +14,6 @@ const SLEEP_CHECK_INTERVAL = 100;
 
 /** The share of a time that remains if the clocks of client and member differ by 1 %. */
 const LESS_DRIFT = 0.99;
-
-/** Repeats a request that ends a lease, until a member has answered or the lease must be over [L5]. */
-export class Ending {
-  #context;
-  #request;
-  #giveUpAt;
-  #backoff = new Backoff(50, 5_000);
-  #repeated = false;
-  #tried;
-  #answer;
-
-  /** @param {() => Promise<unknown>} request sends the request once */
-  constructor(context, ttl, request) {
-    this.#context = context;
-    this.#request = request;
-    this.#giveUpAt = context.clock.now() + ttl;
-    /** Resolves when the first request has succeeded or failed. */
-    this.tried = new Promise(resolve => (this.#tried = resolve));
-    /** Resolves with whether this request has ended the lease, as far as can be told. */
-    this.answered = new Promise((resolve, reject) => (this.#answer = { resolve, reject }));
-    const over = () => context.endings.delete(this.answered);
-    this.answered.then(over, over);
-    context.endings.add(this.answered);
-    this.#ask();
-  }
-
-  async #ask() {
-    try {
-      await this.#request();
-      this.#answer.resolve(true);
-    } catch (failure) {
-      this.#failed(failure);
-    }
-    this.#tried();
-  }
-
-  #failed(failure) {
-    const pause = this.#backoff.next();
-    if (failure.code === 'lost') {
-      // An earlier request, whose answer was lost, may have ended it.
-      this.#answer.resolve(this.#repeated || failure.details.repeated === true);
-    } else if (!isPassing(failure) || this.#context.closed || this.#context.clock.now() + pause > this.#giveUpAt) {
-      this.#answer.reject(failure);
-    } else {
-      this.#repeated ||= failure.code !== 'too_many';
-      this.#context.alarms.after(pause, () => this.#ask());
-    }
-  }
-}
-
-/**
- * Releases a lease that nobody will use [L4].
- *
- * @param {object} context
- * @param {{lock: string, leaseId: string, token: number, ttl: number}} granted
- */
-export function releaseLateGrant(context, { lock, leaseId, token, ttl }) {
-  void new Ending(context, ttl, () => context.link.call('lock.release', { lock, leaseId, token }));
-}
-
-/** Whether the same request may succeed later. Of most of these failures, it is not known what has happened. */
-export function isPassing({ code }) {
-  return code === 'unavailable' || code === 'internal' || code === 'too_many';
-}
 
 /** Runs what is due soon after the machine has woken, as long as there are leases. */
 function watchForSleep(context) {
@@ -373,15 +311,14 @@ export class Acquisition {
   #context;
   #options;
   #lock;
-  #leaseId = newLeaseId();
+  /** That with the present lease id. */
+  #request;
   #serial;
   #deadline;
   /** When the wait of the caller ends. For a lock of a set, that may be over before this acquire begins. */
   #waitEnd;
   #graceEnd;
   #attempt = 0;
-  /** Whether the members may hold something under the present lease id. */
-  #unknown = false;
   #over = false;
   #token = null;
   #backoff = new Backoff(25, 500);
@@ -392,6 +329,7 @@ export class Acquisition {
     this.#context = context;
     this.#lock = lock;
     this.#options = options;
+    this.#newRequest();
     this.#serial = ++context.lastSerial;
     const now = context.clock.now();
     this.#deadline = now + Math.max(0, options.wait);
@@ -411,6 +349,10 @@ export class Acquisition {
     }
   }
 
+  #newRequest() {
+    this.#request = new AcquireRequest(this.#context, this.#lock, this.#options.ttl);
+  }
+
   #ask() {
     this.#cancelTimer();
     const now = this.#context.clock.now();
@@ -424,20 +366,20 @@ export class Acquisition {
       // Asked again before the wait is over, the request keeps its place [L3].
       this.#askAfter(wait - Math.min(wait / 10, 10_000));
     }
-    this.#send(++this.#attempt, this.#leaseId, Math.round(wait), now);
+    this.#send(++this.#attempt, Math.round(wait), now);
   }
 
-  async #send(attempt, leaseId, wait, sentAt) {
+  async #send(attempt, wait, sentAt) {
     const { ttl, mode, permits, limit, holder, metadata, onClose } = this.#options;
     // Older members refuse these two, whatever their values.
     const otherLimits = this.#options.otherLimits || undefined;
     const holding = this.#options.holding?.length && this.#context.features.includes('holding')
       ? this.#options.holding.map(({ lock, token }) => ({ lock, token }))
       : undefined;
-    const args = { lock: this.#lock, leaseId, wait, ttl, mode, permits, limit, holder, metadata, onClose, otherLimits, holding };
+    const args = { wait, ttl, mode, permits, limit, holder, metadata, onClose, otherLimits, holding };
     let granted;
     try {
-      granted = await this.#context.link.call('lock.acquire', args, { onLateGrant: late => this.#granted(late, sentAt) });
+      granted = await this.#request.send(args, late => this.#granted(late, sentAt));
     } catch (failure) {
       if (attempt === this.#attempt && !this.#over) {
         this.#refused(failure, wait);
@@ -448,12 +390,12 @@ export class Acquisition {
   }
 
   #granted(granted, sentAt) {
-    const isCurrent = granted.leaseId === this.#leaseId;
+    const isCurrent = granted.leaseId === this.#request.leaseId;
     if (isCurrent && granted.token === this.#token) {
       return; // The answer to a repeat. The caller has this lease already.
     }
     if (this.#over || !isCurrent) {
-      releaseLateGrant(this.#context, granted);
+      this.#request.release(granted);
       return;
     }
     const tooLong = refusalOfHold(this.#context, this.#options);
@@ -478,14 +420,14 @@ export class Acquisition {
     let failure = unavailable('responses take longer than the time to live');
     try {
       const { ttl } = await this.#context.link.call('lock.renew', { lock, leaseId, token });
-      if (!this.#over && leaseId === this.#leaseId && untilOf(sentAt, ttl) > this.#context.clock.now()) {
+      if (!this.#over && leaseId === this.#request.leaseId && untilOf(sentAt, ttl) > this.#context.clock.now()) {
         this.#deliver({ ...granted, ttl }, sentAt);
         return;
       }
     } catch (refused) {
       failure = refused;
     }
-    if (this.#over || leaseId !== this.#leaseId) {
+    if (this.#over || leaseId !== this.#request.leaseId) {
       return;
     }
     if (failure.code === 'lost') {
@@ -505,22 +447,20 @@ export class Acquisition {
 
   /** The lease had ended before the client heard of it. Its id cannot be used again [L1]. */
   #lapsed() {
-    this.#leaseId = newLeaseId();
-    this.#unknown = false;
+    this.#newRequest();
     this.#again(unavailable('the lease ended before its grant arrived'));
   }
 
   /** Cancels the wait, and with it a grant that is on its way. Then asks again, with a new lease id [L1]. */
   restart() {
-    this.#cancel();
+    this.#request.cancel();
     this.#attempt++;
-    this.#leaseId = newLeaseId();
-    this.#unknown = false;
+    this.#newRequest();
     this.#ask();
   }
 
   heardLost(leaseId) {
-    if (leaseId === this.#leaseId) {
+    if (leaseId === this.#request.leaseId) {
       this.#attempt++;
       this.#lapsed();
     }
@@ -533,16 +473,15 @@ export class Acquisition {
     } else if (this.#options.otherLimits && failure.details.format !== undefined) {
       this.#fail(failure); // An upgrade is nothing to wait for in silence.
     } else if (failure.code === 'unavailable' || failure.code === 'internal') {
-      this.#unknown = true;
+      this.#request.failed(failure);
       this.#again(failure);
     } else if (failure.code === 'lost') {
       this.#lapsed();
     } else if (failure.code === 'too_many' && failure.details.retryAfter > 0) {
-      this.#unknown ||= failure.details.repeated === true;
+      this.#request.isInDoubt ||= failure.details.repeated === true;
       this.#askInTurn(failure);
     } else if (failure.code === 'timeout' && waiting) {
-      this.#leaseId = newLeaseId(); // The request to prolong the wait came too late.
-      this.#unknown = false;
+      this.#newRequest(); // The request to prolong the wait came too late.
       this.#ask();
     } else if (failure.code === 'bad_request' && wait > this.#context.longestWait) {
       this.#ask(); // The first request was made before the member had told its longest wait.
@@ -588,22 +527,16 @@ export class Acquisition {
   }
 
   /** @param cancels whether the members may grant the lock yet. They are told otherwise, before the caller is */
-  async #fail(why, cancels = this.#unknown) {
+  async #fail(why, cancels = this.#request.isInDoubt) {
     if (this.#over) {
       return;
     }
     this.#end();
     if (cancels) {
-      const { tried } = this.#cancel();
+      const { tried } = this.#request.cancel();
       await this.#context.alarms.limit(Math.min(RELEASE_TIMEOUT, this.#context.link.timeLeft(this.#waitEnd)), tried);
     }
     this.reject(why);
-  }
-
-  /** @returns {Ending} */
-  #cancel() {
-    const args = { lock: this.#lock, leaseId: this.#leaseId };
-    return new Ending(this.#context, this.#options.ttl ?? 30_000, () => this.#context.link.call('lock.cancel', args));
   }
 
   #end() {

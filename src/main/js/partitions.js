@@ -2,7 +2,8 @@
 
 import { Backoff, badRequest, CarabinerError, DISPOSE, tell, unavailable, wrongType } from './base.js';
 import { HandlerCalls } from './handlers.js';
-import { isPassing, releaseBriefly } from './lease.js';
+import { isPassing } from './ending.js';
+import { releaseBriefly } from './lease.js';
 import { Probation } from './probation.js';
 import { PartitionRun } from './run.js';
 import { Share, SMALL_GROUP, YIELD_DELAY } from './share.js';

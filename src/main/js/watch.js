@@ -1,7 +1,7 @@
 /** Watches, and the elections that build on them. */
 
 import { tell } from './base.js';
-import { isPassing } from './lease.js';
+import { isPassing } from './ending.js';
 
 /** How often watched topics are read again, because events can be lost on an open socket [R5]. */
 const WATCH_INTERVAL = 5_000;
