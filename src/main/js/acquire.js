@@ -1,6 +1,7 @@
 /** The acquires whose lease ids the client chooses. Only the client can undo them. */
 
 import { newLeaseId } from './base.js';
+import { OWNER_REFUSALS } from './deadlines.js';
 import { Ending } from './ending.js';
 
 /** @typedef {{lock: string, leaseId: string, token: number, ttl: number}} Grant */
@@ -50,8 +51,9 @@ export class AcquireRequest {
   }
 
   /** @param {import('./ending.js').Failure} failure of the latest request. Those of earlier ones mean nothing [L3] */
-  failed({ code }) {
-    this.isInDoubt ||= code === 'unavailable' || code === 'internal';
+  failed({ code, details }) {
+    // Only the owner's refusal says what has become of an earlier request, whose answer was lost.
+    this.isInDoubt ||= code === 'unavailable' || code === 'internal' || (details?.repeated === true && !OWNER_REFUSALS.has(code));
   }
 
   /** Withdraws the wait, and with it a grant that is on its way [L4]. */

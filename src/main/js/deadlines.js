@@ -13,7 +13,7 @@ const UNSERVED_TIMEOUT = 4_800;
 const LOCK_REQUESTS = new Set(['lock.acquire', 'lock.renew', 'lock.renewAll', 'lock.release', 'lock.downgrade',
   'lock.cancel']);
 /** The errors that only the owner of a lock can give. */
-const OWNER_REFUSALS = new Set(['held', 'timeout', 'lost']);
+export const OWNER_REFUSALS = new Set(['held', 'timeout', 'lost']);
 
 /** Each deadline counts from the end of a wait, whatever failovers and retries happen. One for each client. */
 export class Deadlines {

@@ -470,15 +470,18 @@ export class Acquisition {
     const waiting = this.#context.clock.now() < this.#deadline;
     if (this.#context.closed) {
       this.#fail(failure); // The client has ended by itself. A wait without end would never learn of that.
-    } else if (this.#options.otherLimits && failure.details.format !== undefined) {
+      return;
+    }
+    if (this.#options.otherLimits && failure.details?.format !== undefined) {
       this.#fail(failure); // An upgrade is nothing to wait for in silence.
-    } else if (failure.code === 'unavailable' || failure.code === 'internal') {
-      this.#request.failed(failure);
+      return;
+    }
+    this.#request.failed(failure);
+    if (failure.code === 'unavailable' || failure.code === 'internal') {
       this.#again(failure);
     } else if (failure.code === 'lost') {
       this.#lapsed();
     } else if (failure.code === 'too_many' && failure.details.retryAfter > 0) {
-      this.#request.isInDoubt ||= failure.details.repeated === true;
       this.#askInTurn(failure);
     } else if (failure.code === 'timeout' && waiting) {
       this.#newRequest(); // The request to prolong the wait came too late.

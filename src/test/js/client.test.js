@@ -754,6 +754,22 @@ test('a plain call of lock.acquire is cancelled if its outcome is unknown and on
     members.asked('lock.acquire').slice(0, 2).map(({ args }) => args));
 });
 
+test('an acquire is cancelled if its repeat is refused, because the first request may have been granted', async () => {
+  await connected();
+  members.on['lock.acquire'] = (_, socket) => {
+    if (socket !== members.sockets[0]) {
+      throw 'too_many';
+    }
+  };
+  const calls = [client.call('lock.acquire', { lock: 'a' }), client.locks.acquire('b')].map(watched);
+  await settle();
+  members.socket.end(1006);
+  await time.pass(200);
+
+  assert.deepEqual(calls.map(({ failure }) => failure.code), ['too_many', 'too_many']);
+  assert.deepEqual(members.asked('lock.cancel').map(({ args }) => args.lock), ['a', 'b']);
+});
+
 /** Starts work under a lock. Returns its lease, what has become of the request, and a function that ends the work. */
 async function working(name, options = {}) {
   const work = {};
