@@ -4,6 +4,7 @@ import { listedUrls } from './addresses.js';
 import { unavailable } from './base.js';
 import { OwnCluster } from './cluster.js';
 import { SlowDials } from './dials.js';
+import { FailedDials, isLive } from './health.js';
 import { ClusterSearch } from './search.js';
 import { closeSocket } from './socket.js';
 import { warnOnce } from './trouble.js';
@@ -42,6 +43,9 @@ export class Dialer {
   #slowDials;
   /** @type {ClusterSearch | null} The last one. It runs while the present socket leads to another cluster. */
   #search = null;
+  #failedDials = new FailedDials();
+  /** @type {AbortController | null} The health check that precedes a dial, while it runs. */
+  #check = null;
   #isClosed = false;
   #cancelTimeout = () => {};
   #cancelPause = () => {};
@@ -74,30 +78,14 @@ export class Dialer {
   /** Dials the present address now, and ends a pause. */
   dial() {
     this.#cancelPause();
-    if (this.#isClosed) {
+    if (this.#isClosed || this.#check) {
       return;
     }
     const url = this.#addresses.current;
-    let socket;
-    try {
-      socket = this.#open(url);
-    } catch (refused) {
-      // The rules of the page forbid this address, and will not change.
-      if (this.#addresses.dropCurrent()) {
-        this.dial();
-      } else {
-        this.#user.failed(unavailable(`${url}: ${/** @type {Error} */ (refused).message}`));
-      }
-      return;
-    }
-    this.#listenTo(socket);
-    this.limitWelcome();
-    // A member that the client has abandoned may be nearer than the healthy ones, and win each race.
-    if (this.#addresses.hasUntried && !this.#user.hasAbandoned()) {
-      this.#slowDials.takeIfSlow(socket, url, CONNECT_TIMEOUT, () => {
-        this.#addresses.moveOn(false, false);
-        this.dial();
-      });
+    if (this.#failedDials.needsCheck(url, this.#clock.now())) {
+      void this.#connectIfLive(url);
+    } else {
+      this.#connect(url);
     }
   }
 
@@ -162,6 +150,7 @@ export class Dialer {
   dropSocket() {
     this.#slowDials.cancelTaking();
     this.#search?.cancel();
+    this.#endCheck();
     this.#cancelTimeout();
     this.#socket = null;
   }
@@ -178,15 +167,72 @@ export class Dialer {
   }
 
   /** @param {string} url */
+  async #connectIfLive(url) {
+    this.dropSocket(); // A slow dial goes on among the others.
+    const check = new AbortController();
+    this.#check = check;
+    this.#cancelTimeout = this.#alarms.after(CONNECT_TIMEOUT, () => check.abort());
+    const live = await isLive(url, check.signal);
+    if (this.#check !== check) {
+      return;
+    }
+    this.#endCheck();
+    if (live) {
+      this.#connect(url);
+    } else {
+      this.#user.closed(1006, 'it is not live');
+    }
+  }
+
+  #endCheck() {
+    this.#check?.abort();
+    this.#check = null;
+  }
+
+  /** @param {string} url */
+  #connect(url) {
+    let socket;
+    try {
+      socket = this.#open(url);
+    } catch (refused) {
+      // The rules of the page forbid this address, and will not change.
+      if (this.#addresses.dropCurrent()) {
+        this.dial();
+      } else {
+        this.#user.failed(unavailable(`${url}: ${/** @type {Error} */ (refused).message}`));
+      }
+      return;
+    }
+    this.#listenTo(socket, url);
+    this.limitWelcome();
+    // A member that the client has abandoned may be nearer than the healthy ones, and win each race.
+    if (this.#addresses.hasUntried && !this.#user.hasAbandoned()) {
+      this.#slowDials.takeIfSlow(socket, url, CONNECT_TIMEOUT, () => {
+        this.#addresses.moveOn(false, false);
+        this.dial();
+      });
+    }
+  }
+
+  /** @param {string} url */
   #open(url) {
     return /** @type {WebSocket} */ (new this.#WebSocket(url, [...SUBPROTOCOLS]));
   }
 
-  /** @param {WebSocket} socket becomes the present one */
-  #listenTo(socket) {
-    /** @type {(code: number, reason: string) => unknown} */
-    const closed = (code, reason) => socket === this.#socket && this.#user.closed(code, reason);
+  /**
+   * @param {WebSocket} socket becomes the present one
+   * @param {string} url
+   */
+  #listenTo(socket, url) {
+    /** @type {(code: number, reason: string) => void} */
+    const closed = (code, reason) => {
+      if (socket === this.#socket) {
+        this.#failedDials.add(url, this.#clock.now());
+        this.#user.closed(code, reason);
+      }
+    };
     this.#socket = socket;
+    socket.onopen = () => this.#failedDials.forget(url);
     socket.onmessage = ({ data }) => this.#hear(socket, data);
     socket.onclose = ({ code, reason }) => closed(code, reason);
     // Some libraries fire no close after a failed connect [R1]. Where one follows, it comes first, and its code counts.
@@ -206,6 +252,7 @@ export class Dialer {
       this.#socket = socket;
       this.#addresses.moveTo(url);
       this.#cancelPause();
+      this.#endCheck();
       this.limitWelcome();
       if (overtaken) {
         closeSocket(overtaken);
@@ -226,7 +273,7 @@ export class Dialer {
       this.#user.leave('it leads to another cluster');
       return;
     }
-    this.#listenTo(member.socket);
+    this.#listenTo(member.socket, member.url);
     if (member.socket !== first) {
       closeSocket(first);
       this.#addresses.moveTo(member.url);

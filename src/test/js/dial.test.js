@@ -77,3 +77,47 @@ test('dials do not overlap after the client has abandoned a member', async () =>
 
   assert.deepEqual(openHosts(), ['b']);
 });
+
+/** Plays Firefox, and a proxy that answers `/health/live` with a status, or with nothing that the page may read. */
+function inFirefox(status) {
+  mock.getter(navigator, 'userAgent', () => 'Mozilla/5.0 (X11; Linux x86_64; rv:153.0) Gecko/20100101 Firefox/153.0');
+  members.accepts = false;
+  return mock.method(globalThis, 'fetch', async (url, { signal }) => ({ status: await status(url, signal) }));
+}
+
+test('in Firefox, an address that keeps failing is dialed again once it is live', async () => {
+  const fetched = inFirefox(() => (members.accepts ? 200 : 503));
+  connectTo('a');
+  await time.pass(60_000);
+  assert.equal(members.sockets.length, 3);
+  assert.equal(fetched.mock.calls[0].arguments[0], 'http://a:8080/health/live');
+
+  members.accepts = true;
+  await time.pass(5_000);
+  assert.equal(client.state, 'connected');
+});
+
+test('in Firefox, an address whose health the page may not read is still dialed', async () => {
+  inFirefox(() => Promise.reject(new TypeError('NetworkError')));
+  connectTo('a');
+  await time.pass(10_000);
+  members.accepts = true;
+  await time.pass(65_000);
+
+  assert.equal(client.state, 'connected');
+});
+
+test('in Firefox, a silent health check holds up no other address, however many acquires arrive', async () => {
+  inFirefox((url, signal) => (url.includes('//a:')
+    ? new Promise((_, reject) => signal.addEventListener('abort', reject))
+    : members.accepts ? 200 : 503));
+  connectTo('a', 'b');
+  await time.pass(10_000);
+  members.accepts = true;
+  for (let i = 0; i < 10; i++) {
+    watched(client.locks.acquire('x', { wait: 0 }));
+    await time.pass(1_000);
+  }
+
+  assert.deepEqual(openHosts(), ['b']);
+});
