@@ -13,9 +13,7 @@ import { warnOnce } from './trouble.js';
 const SUBPROTOCOLS = ['carabiner.v1', 'carabiner.leaving', 'carabiner.members'];
 
 /** How long a member may take to accept a socket and to welcome the client. */
-const CONNECT_TIMEOUT = 5_000;
-/** The same for a member whose address the client has from another member. */
-const LEARNED_CONNECT_TIMEOUT = 2_000;
+const CONNECT_TIMEOUT = 3_000;
 
 /** @typedef {import('./cluster.js').ClusterWelcome & {features?: string[]}} MemberWelcome */
 
@@ -104,8 +102,7 @@ export class Dialer {
   /** Gives the member its time for the welcome, from now. */
   limitWelcome() {
     this.#cancelTimeout();
-    const timeout = this.#addresses.isLearned ? LEARNED_CONNECT_TIMEOUT : CONNECT_TIMEOUT;
-    this.#cancelTimeout = this.#alarms.after(timeout, () => this.#user.leave('the member did not welcome the client'));
+    this.#cancelTimeout = this.#alarms.after(CONNECT_TIMEOUT, () => this.#user.leave('the member did not welcome the client'));
   }
 
   /** Waits for the welcome without a limit, until `limitWelcome`. */

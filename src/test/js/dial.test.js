@@ -50,10 +50,12 @@ test('a slow dial that answers first wins, and alone gets the call', async () =>
   assert.deepEqual(members.asked('lock.acquire').map(request => request.socket), [members.sockets[0]]);
 });
 
-test('dials overlap only in the first round', async () => {
+test('a silent address is given up after 3 s, and dials overlap only in the first round', async () => {
   members.delays = { a: Infinity, b: Infinity };
   connectTo('a', 'b');
-  await time.pass(8_000);
+  await time.pass(2_900);
+  assert.deepEqual(openHosts(), ['a', 'b']);
+  await time.pass(700);
 
   assert.equal(members.sockets.length, 3);
   assert.deepEqual(openHosts(), ['a']);
