@@ -190,7 +190,7 @@ export class Authentication {
   }
 
   /**
-   * Sends another credential in time, if this one expires and the application has others [A2].
+   * Sends another credential halfway to the expiry of this one, if the application has others [A2].
    *
    * @param {WebSocket} socket
    * @param {string} [expires]
@@ -203,7 +203,7 @@ export class Authentication {
     }
     const told = Date.parse(expires) - Date.now();
     const left = told > 1_000 ? told : 60_000; // The member has just accepted it, so the clock here is ahead.
-    this.#cancelRenewal = this.#alarms.after(Math.min(left * 0.8, 2 ** 31), async () => {
+    this.#cancelRenewal = this.#alarms.after(Math.min(left / 2, 2 ** 31), async () => {
       let next = null;
       try {
         next = await source({ refused: null });

@@ -323,11 +323,11 @@ test('a client whose member ends while its user looks for a credential is connec
   assert.equal(client.state, 'connecting');
 });
 
-test('a credential is replaced before it expires', async () => {
+test('a credential is replaced halfway to its expiry', async () => {
   admitFor(60_000);
   let number = 0;
   await connected({ credential: () => `token ${++number}` });
-  await time.pass(100_000);
+  await time.pass(61_000);
 
   assert.deepEqual(members.asked('auth').map(({ args }) => args.token), ['token 1', 'token 2', 'token 3']);
   assert.equal(members.sockets.length, 1);
