@@ -7,8 +7,8 @@ const BULK_TTL = 5_000;
 const BULK_LIMIT = 1_000;
 /** What a request takes beside its leases, at most. */
 const ENVELOPE_BYTES = 96;
-/** For how long a member waits for the owner by default, and at most. */
-const DEFAULT_RENEW_TIMEOUT = 1_800;
+/** For how long a member waits for the owner, at least and at most. */
+const SHORTEST_RENEW_TIMEOUT = 1_800;
 const LONGEST_RENEW_TIMEOUT = 8_000;
 /** What may be unanswered at once. Beyond it, renewals wait here, the most pressing first. */
 const LEAST_RENEWING = 256;
@@ -215,7 +215,7 @@ export class RenewalSchedule {
     const leases = request.map(({ lease }) => lease.args);
     // A late answer is as valid as an early one, for as long as the lease lasts.
     const timeout = Math.floor(Math.min(LONGEST_RENEW_TIMEOUT, ...request.map(({ ttl }) => ttl * 2 / 3)));
-    const outcomes = await this.#ask(leases, timeout > DEFAULT_RENEW_TIMEOUT ? timeout : undefined).catch(error => {
+    const outcomes = await this.#ask(leases, Math.max(timeout, SHORTEST_RENEW_TIMEOUT)).catch(error => {
       if (error.code === 'too_large' && leases.length > 1) {
         this.#bytesAccepted = bytesOf(leases) / 2;
       }
@@ -235,7 +235,7 @@ export class RenewalSchedule {
 
   /**
    * @param {Renewable['args'][]} leases
-   * @param {number} [timeout]
+   * @param {number} timeout
    * @returns {Promise<RenewalOutcome[]>}
    */
   async #ask(leases, timeout) {

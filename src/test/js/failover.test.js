@@ -193,6 +193,15 @@ test('a late renewal leaves a paused member before that wakes', async () => {
   assert.equal(members.sockets.length, 2);
 });
 
+test('the renewal of a short lease has the shortest timeout, and fails over at three quarters of it', async () => {
+  await connectTo({ 'lock.renew': silent, 'cluster.health': healthy });
+  await client.locks.acquire('a', { ttl: 2_700 });
+  await time.pass(900 + 1_350 + 200);
+
+  assert.equal(members.asked('lock.renew')[0].args.timeout, 1_800);
+  assert.equal(members.sockets.length, 2);
+});
+
 test('a member of an older release gets neither a timeout nor a probe', async () => {
   await connectTo({ 'lock.renew': silent }, ['cluster.health']);
   await client.locks.acquire('a', { ttl: 10_000 });
