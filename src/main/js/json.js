@@ -4,12 +4,10 @@ import { badRequest, CarabinerError, typeOf } from './base.js';
 
 /** Begins a string that stands for a number. It never leaves the process, so no message can contain it. */
 const NUMBER_MARK = `number${Math.random().toString(36).slice(2)}:`;
-const MARKED_NUMBER = new RegExp(`"${NUMBER_MARK}([-.\\d]+)"`, 'g');
+const MARKED_NUMBER = new RegExp(`"${NUMBER_MARK}([-+.\\de]+)"`, 'g');
 const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[-+.\deE]*/g;
 /** Finds each integer beyond 2^53, but hardly a token. */
 const LONG_DIGITS = /\d{17}|9\d{15}/;
-/** From here on, JSON writes a number with an exponent, so nobody takes it for an exact integer. */
-const LEAST_WITH_EXPONENT = 1e21;
 /** How deeply the message for an entity may be nested. */
 const MESSAGE_DEPTH_LIMIT = 64;
 
@@ -70,10 +68,8 @@ function exactNumber(field, value) {
   if (!Number.isFinite(value)) {
     throw badRequest(`${field}: ${value} (expected: a finite number)`);
   }
-  if (Math.abs(value) > Number.MAX_SAFE_INTEGER && Math.abs(value) < LEAST_WITH_EXPONENT) {
-    throw badRequest(`${field}: ${value} may have been rounded (expected: a BigInt for an integer beyond 2^53)`);
-  }
-  return value;
+  // Such a number may have been rounded. With an exponent, a member takes it for a double, and refuses it for an integer.
+  return Math.abs(value) > Number.MAX_SAFE_INTEGER ? NUMBER_MARK + value.toExponential() : value;
 }
 
 /**

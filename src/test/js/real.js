@@ -64,6 +64,12 @@ for (const name of ['job/1', 'job/2', 'job/3', 'election/e']) {
 }
 assert.equal(await other.election('e').leader(), null);
 
+// A counter beyond 2^53 is exact, or its call fails.
+const counter = 'large';
+await assert.rejects(one.call('counter.add', { counter, delta: 2 ** 60 }), { code: 'bad_request' });
+await assert.rejects(one.call('counter.add', { counter, delta: 2n ** 60n + 1n }), { code: 'internal' });
+assert.equal((await one.call('counter.get', { counter }, { bigint: true })).value, 2n ** 60n + 1n);
+
 // The next holder comes when the hold is over.
 const began = performance.now();
 await one.locks.request('short', { atLeast: 500 }, () => {});

@@ -73,7 +73,7 @@ final class ReleasedErrorTextsTest {
         assertThat(failure.details()).isEqualTo(JsonObject.of("field", "wait", "min", 0, "max", 3_600_000));
     }
 
-    /** {@code MinimumHold} and {@code link.js} leave the lease to expire. Format 3 parsed a release so. */
+    /** {@code MinimumHold} and {@code answers.js} leave the lease to expire. Format 3 parsed a release so. */
     @Test
     void after_unknown() {
         OperationFailure failure = badRequest(LeaseArgs::parse, "after", 1);
