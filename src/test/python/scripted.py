@@ -52,6 +52,10 @@ class ScriptedMember:
             if request["op"] == op:
                 self._respond(socket, request, script)
 
+    def send_event(self, name, data):
+        for socket in list(self.sockets):
+            socket.send(json.dumps({"event": name, "data": data}))
+
     def restart(self, welcome):
         """Drops all sockets. The next ones get this welcome."""
         self.welcome, self.refuses = welcome, False

@@ -10,7 +10,7 @@ import pytest
 
 from carabiner_client import Client, LostError
 from members import TIMEOUT, python, run, until
-from scripted import working
+from scripted import TOKEN, working
 
 CONFIGURATIONS = {
     "dictConfig": """config.dictConfig({"version": 1, "loggers": {"carabiner_client": {"level": "DEBUG"}}})""",
@@ -65,12 +65,20 @@ def test_stuck_handler_delays_no_callback_and_costs_no_lease(client, name, state
         until(lambda: state()["holders"][0]["renewals"] > 3)
 
 
+def lose(member, client, name):
+    """Returns once the client has logged the loss of a new lease."""
+    lost = threading.Event()
+    client.acquire(name).on_lost(lost.set)
+    member.send_event("lock.lost", member.received("lock.acquire")[-1] | {"token": TOKEN})
+    assert lost.wait(TIMEOUT)
+
+
 def test_backlog_of_a_stuck_handler_is_bounded(scripted, stuck_handler, monkeypatch):
     monkeypatch.setattr("carabiner_client._log._BACKLOG_LIMIT", 5)
-    with Client(scripted(working).url) as client:
+    member = scripted(working)
+    with Client(member.url) as client:
         for number in range(20):
-            client.acquire(f"dropped/{number}")
-        client.call("ping")
+            lose(member, client, f"lost/{number}")
         stuck_handler.freed.set()
         until(lambda: any("too slow" in message for message in stuck_handler.messages))
 
@@ -93,10 +101,10 @@ def test_callback_stays_off_the_renewing_thread_even_if_no_thread_can_start(clie
 
 
 def test_late_record_has_the_time_and_place_of_its_cause(scripted, stuck_handler, caplog):
-    with Client(scripted(working).url) as client:
-        client.acquire("first")
-        client.acquire("second")
-        client.call("ping")  # Meanwhile, the client notices that both were dropped.
+    member = scripted(working)
+    with Client(member.url) as client:
+        lose(member, client, "first")
+        lose(member, client, "second")
         freed_at = time.time()
         stuck_handler.freed.set()
 

@@ -1,14 +1,13 @@
 """Forks, cancellations, interrupts, garbage, the GIL and exit. Leases of 600 s make a leak fail a test."""
 
 import asyncio
-import contextvars
 import ctypes
 import gc
 import random
 import subprocess
 import threading
 import time
-from contextlib import ExitStack, closing
+from contextlib import closing
 from unittest.mock import Mock
 
 import pytest
@@ -94,15 +93,21 @@ def test_cancellation_at_any_moment_leaves_nothing(client, name, state):
 
 
 def test_interrupt_at_each_line_leaves_nothing(cluster, name):
+    """But for the edges of the `with`, which no context manager in Python can guard (bpo-29988)."""
     (interrupts,) = cluster.run_python(f"""
-        import gc, itertools, sys
+        import itertools, sys
         from carabiner_client import Client
         client = Client()
         def cycle():
             with client.lock({name!r}, ttl=600, wait=60):
                 pass
+        def is_edge(frame, event):
+            code = frame.f_code
+            begins_exit = code.co_name == "__exit__" and frame.f_lineno <= code.co_firstlineno + 1
+            ends_enter = code.co_name in ("__enter__", "_acquire") and event == "return"
+            return code is cycle.__code__ or ends_enter or (begins_exit and frame.f_back.f_code is cycle.__code__)
         def trace(frame, event, arg):
-            if frame.f_code.co_name != "__del__" != frame.f_back.f_code.co_name and next(steps) == moment:
+            if not is_edge(frame, event) and next(steps) == moment:
                 raise KeyboardInterrupt
             return trace
         for moment in itertools.count():
@@ -115,7 +120,6 @@ def test_interrupt_at_each_line_leaves_nothing(cluster, name):
                 break
             except KeyboardInterrupt:
                 pass
-            gc.collect()
         print(moment)
         """)
 
@@ -164,29 +168,6 @@ def test_interrupt_that_wakes_no_thread_ends_a_wait(cluster, client, name, call)
             """) == ["interrupted"]
 
 
-def enter_and_pop_all(client, name):
-    with ExitStack() as stack:
-        lease = stack.enter_context(client.lock(name, ttl=600))
-        stack.pop_all()
-        return lease
-
-
-def enter_in_a_task(client, name):
-    return asyncio.run(client.alock(name, ttl=600).__aenter__())
-
-
-@pytest.mark.parametrize("enter", [enter_and_pop_all, enter_in_a_task])
-def test_abandoned_block_ends_only_once_its_lease_is_unreachable_too(client, name, state, enter):
-    lease = enter(client, name)
-    gc.collect()
-
-    assert client.try_lock(name) is None
-    assert lease.held()
-    del lease
-    gc.collect()
-    until(lambda: state()["state"] == "free")
-
-
 def test_wait_whose_loop_has_closed_keeps_no_lock(client, name, state):
     async def enter():
         async with client.alock(name, ttl=600):
@@ -199,30 +180,6 @@ def test_wait_whose_loop_has_closed_keeps_no_lock(client, name, state):
 
     until(lambda: state()["state"] == "free")
     assert not task.done()
-
-
-def test_collected_lease_is_left_to_expire(client, name, state, caplog):
-    client.acquire(name, ttl=3)
-
-    until(lambda: state()["state"] == "free")
-    until(lambda: "never released" in caplog.text)
-
-
-def test_dropped_lease_of_a_context_variable_expires(cluster, client, name, state):
-    """Flask's `g` is such a variable."""
-    current = contextvars.ContextVar("leases")
-
-    def request(other):
-        current.set(leases := [])  # Before the first use of the other client, which starts its thread.
-        leases.append(client.acquire(name, ttl=3))
-        return [each.acquire(f"{name}/outlasts", shared=True) for each in (client, other)]
-
-    with cluster.client() as other:
-        outlasting = contextvars.Context().run(request, other)
-
-        until(lambda: state()["state"] == "free", timeout=40)
-        for lease in outlasting:
-            lease.release()
 
 
 def test_collected_client_ends_its_thread_after_its_last_lease(cluster, name):

@@ -75,8 +75,8 @@ class Client:
     def acquire(
         self, name: str, *, ttl: Seconds = 30, wait: Seconds | None = None, **options: Unpack[LockOptions]
     ) -> Lease:
-        """As `lock`, without a block. Keep the lease until you release it: once collected, it is left to expire."""
-        return Lease(self._engine, Terms(name, ttl, wait, options), of_block=False)._acquire()
+        """As `lock`, without a block. The lease is renewed until you release it, or the client closes."""
+        return Lease(self._engine, Terms(name, ttl, wait, options))._acquire()
 
     def try_lock(self, name: str, *, ttl: Seconds = 30, **options: Unpack[LockOptions]) -> Lease | None:
         """As `acquire`, but returns None if the lock is not free."""
@@ -116,6 +116,7 @@ class Client:
         vars(self).update(state)
 
     def __del__(self) -> None:
+        """Ends the thread of a client that nobody can use any more. Each wait and lease keeps its client alive."""
         for engine in getattr(self, "_engines", {}).values():  # Absent after a call with a wrong keyword.
             engine.begin_to_close()
 

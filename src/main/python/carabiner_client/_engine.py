@@ -91,10 +91,6 @@ class Engine:
         if self.is_usable:
             self._mailbox.post(end)
 
-    def abandon(self, state: LeaseState) -> None:
-        if self.is_usable:
-            self._mailbox.post(lambda: self._holders[state].stop() if state in self._holders else None)
-
     def begin_to_close(self) -> None:
         if self._process == this_process():
             self._closed = True

@@ -27,8 +27,9 @@ _EARLY_RENEWALS_PER_SECOND = 500  # After a failover (R2).
 class LeaseState:
     """What a caller shares with the client's thread. No field is ever reset, so they need no lock."""
 
-    def __init__(self, terms: Terms) -> None:
+    def __init__(self, terms: Terms, client: object) -> None:
         self.terms = terms
+        self._client = client  # Otherwise it might be collected, and so closed, under this lease.
         self.called_at = now()
         self.process = this_process()
         self.thread = threading.get_ident()
@@ -108,8 +109,7 @@ class Holder(Requester):
             if self._state.loss:
                 log.warning("lock %s was lost while held: %s", self._terms.name, self._state.loss)
                 on_loss()
-            while not self.stopped:
-                await self.pause(math.inf)
+            await self._await_release()
         del self.link.loss_listeners[self._ids["leaseId"]]
         if self._may_hold and not self._leaves_to_expire:
             await self._release_or_cancel()
@@ -195,6 +195,13 @@ class Holder(Requester):
             self._lose(f"it has reached its maximum hold of {self._terms.at_most:g} s")
         elif now() >= self._state.safe_until:
             self._lose("no renewal was confirmed within its ttl")
+
+    async def _await_release(self) -> None:
+        """The caller may never release a lost lease. After one more ttl, it has expired in the cluster too."""
+        expired_at = now() + self._ttl
+        while not self.stopped and now() < expired_at:
+            await self.pause(expired_at)
+        self._leaves_to_expire |= not self.stopped
 
     def _on_renewal(self, sent: float, outcome: Outcome) -> None:
         self.note_response("lock.renew", outcome)

@@ -1,7 +1,7 @@
 """The caller's side of a lease, and the blocks that `lock` and `alock` return.
 
-An interrupt or a cancellation can come between any two steps. So a lease exists before it is requested, its end
-is posted before any wait, and finalizers cover the steps that no `try` can.
+An interrupt or a cancellation can come between any two steps. So a lease exists before it is requested, and its end
+is posted before any wait. There is no finalizer, because work may go on under a lease that its caller has dropped.
 """
 
 from __future__ import annotations
@@ -31,13 +31,9 @@ class Lease:
     As a context manager, it releases at the end of the block.
     """
 
-    _finished = True  # For `__del__`, if `__init__` is interrupted.
-
-    def __init__(self, find_engine: Callable[[], Engine], terms: Terms, *, of_block: bool) -> None:
-        self._of_block = of_block
-        self._find_engine = find_engine  # Keeps the client from being collected.
+    def __init__(self, find_engine: Callable[[], Engine], terms: Terms) -> None:
         self._engine = find_engine()
-        self._state = LeaseState(terms)
+        self._state = LeaseState(terms, client=find_engine)
         self._finished = False
 
     @property
@@ -88,14 +84,6 @@ class Lease:
                     confirmed.get(timeout=RELEASE_TIMEOUT)
             self._raise_if_lost(lasted, raised)
 
-    def __del__(self) -> None:
-        if self._finished:
-            return
-        if self._of_block:
-            self._finish()  # A running `with` would refer to this lease through its block, so none is running.
-        else:
-            self._engine.abandon(self._state)  # The caller of `acquire` may still be at work.
-
     def __reduce__(self) -> str:
         raise TypeError("a lease cannot be copied or pickled; pass its token")
 
@@ -145,7 +133,7 @@ class Lease:
         return not self._finished and self._state.process == this_process()
 
     def _may_wait(self, raised: type[BaseException] | None) -> bool:
-        """The garbage collector ends blocks on any thread, even the client's."""
+        """The garbage collector closes generators, and runs the caller's finalizers, on any thread: even on ours."""
         return raised is not GeneratorExit and self._engine.is_usable and not self._engine.is_this_thread
 
     def _finish(self, tell: Callable[[None], None] = lambda _: None) -> None:
@@ -164,18 +152,21 @@ class Lease:
 
 
 class _Block:
-    _lease: Lease | None = None
+    _lease: Lease  # Once the block is entered.
 
     def __init__(self, find_engine: Callable[[], Engine], terms: Terms) -> None:
         self._find_engine = find_engine
         self._unused = [terms]  # Of two threads, only one can pop this.
+
+    def __bool__(self) -> bool:
+        raise TypeError("a block takes no lock until it is entered (expected: a with statement, or try_lock)")
 
     def _new_lease(self) -> Lease:
         try:
             terms = self._unused.pop()
         except IndexError:
             raise RuntimeError("this block was entered before (expected: a call of lock or alock for each)") from None
-        self._lease = Lease(self._find_engine, terms, of_block=True)
+        self._lease = Lease(self._find_engine, terms)
         return self._lease
 
 
@@ -184,11 +175,10 @@ class LockBlock(_Block):
         return self._new_lease()._acquire()
 
     def __exit__(self, raised: type[BaseException] | None, *_: object) -> None:
-        if lease := self._lease:
-            try:
-                lease.__exit__(raised)
-            finally:
-                lease._finish()  # After an interrupt, the caller's variable would keep the lease from its finalizer.
+        try:
+            self._lease.__exit__(raised)
+        finally:
+            self._lease._finish()  # An interrupt may have come before the release.
 
 
 class AsyncLockBlock(_Block):
@@ -196,11 +186,10 @@ class AsyncLockBlock(_Block):
         return await self._new_lease()._acquire_async()
 
     async def __aexit__(self, raised: type[BaseException] | None, *_: object) -> None:
-        if lease := self._lease:
-            try:
-                await lease._exit_async(raised)
-            finally:
-                lease._finish()
+        try:
+            await self._lease._exit_async(raised)
+        finally:
+            self._lease._finish()
 
 
 def _settler(future: asyncio.Future[T]) -> Callable[[T], None]:

@@ -84,7 +84,7 @@ class Mailbox:
         if self.loop and not self._woken:
             try:
                 self._woken = True
-                # By default, asyncio would copy the poster's context variables, and keep a lease in them alive.
+                # By default, asyncio would copy the poster's context variables, and keep their values alive.
                 self.loop.call_soon_threadsafe(self.drain, context=Context())
             except RuntimeError:  # The loop has closed.
                 self._woken = False

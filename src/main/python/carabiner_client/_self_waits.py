@@ -21,7 +21,7 @@ _tasks: ContextVar[tuple[object, ...]] = ContextVar("carabiner_client.tasks", de
 
 def task_and_ancestors() -> tuple[object, ...]:
     """Returns a key for this task, and then those of the tasks that had used `alock` when they started it."""
-    key = weakref.ref(asyncio.current_task() or asyncio.get_running_loop())  # A task would keep its leases alive.
+    key = weakref.ref(asyncio.current_task() or asyncio.get_running_loop())  # Its children may outlive it.
     if not (tasks := _tasks.get()) or tasks[0] is not key:
         _tasks.set(tasks := (key, *tasks[:_ANCESTOR_LIMIT]))
     return tasks
