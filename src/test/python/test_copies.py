@@ -6,7 +6,7 @@ import pickle
 
 import pytest
 
-from carabiner_client import Client, UnavailableError
+from carabiner_client import AccessError, Client, UnavailableError
 from scripted import working
 
 # Client("http://127.0.0.1:8080", holder="stored")
@@ -69,3 +69,39 @@ def test_pickle_of_a_release_opens(scripted):
 def test_context_for_tls_is_refused_with_the_cure(client):
     with pytest.raises(TypeError, match=r"^tls: .*expected: a function"):
         pickle.dumps(client)
+
+
+@pytest.fixture
+def from_variables(monkeypatch):
+    monkeypatch.setenv("CARABINER_URL", "http://127.0.0.1:1")
+    monkeypatch.setenv("CARABINER_CREDENTIAL", "cbn_secret")
+    return Client()
+
+
+@pytest.mark.parametrize("duplicate", [lambda client: client, copy.copy, copy.deepcopy])
+def test_pickle_has_no_token_from_the_variables(from_variables, duplicate):
+    pickled = pickle.dumps(duplicate(from_variables))
+
+    assert b"cbn_secret" not in pickled + pickle.dumps(pickle.loads(pickled))
+
+
+def test_unpickled_client_reads_the_token_of_its_own_process(from_variables, monkeypatch):
+    pickled = pickle.dumps(from_variables)
+    monkeypatch.setenv("CARABINER_CREDENTIAL", "cbn_other")
+
+    assert pickle.loads(pickled)._settings.read_token() == "cbn_other"
+
+
+@pytest.mark.parametrize(("variable", "value"), [("CARABINER_CREDENTIAL", ""), ("CARABINER_URL", "http://127.0.0.1:2")])
+def test_unpickled_client_without_a_token_for_its_cluster_is_refused(from_variables, monkeypatch, variable, value):
+    pickled = pickle.dumps(from_variables)
+    monkeypatch.setenv(variable, value)
+
+    with pickle.loads(pickled) as twin, pytest.raises(AccessError, match=rf"{variable}: .*expected"):
+        twin.try_lock("a")
+
+
+def test_pickle_has_a_credential_that_was_an_argument(from_variables):
+    pickled = pickle.dumps(Client(credential="cbn_given"))
+
+    assert pickle.loads(pickled)._settings.read_token() == "cbn_given"

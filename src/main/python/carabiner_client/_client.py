@@ -24,7 +24,7 @@ class Client:
     """The locks of one cluster. One client serves all threads and event loops, and also forked children.
 
     A copy, also one from `pickle`, has the same settings and keeps to the same cluster. It has a connection and leases
-    of its own.
+    of its own. A pickle contains a `credential` that was passed here, but not the token of the variable.
 
     It connects at its first use. Without addresses, it reads `CARABINER_URL`, `CARABINER_CREDENTIAL`,
     `CARABINER_CACERT`, `CARABINER_CERT` and `CARABINER_KEY`, as the command line does.

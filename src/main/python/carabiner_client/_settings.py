@@ -55,14 +55,18 @@ class Address:
 
 
 class Settings:
+    _has_token_of_variable = False
+
     def __init__(
         self, addresses: tuple[str, ...], credential: Credential, tls: Tls, holder: str | None, discover: bool
     ) -> None:
         if addresses:  # The variables may belong to another cluster, whose token these members must not see.
             self.addresses = _parse_all("address", addresses)
         else:
-            self.addresses = _parse_all("CARABINER_URL", (_variable("URL") or _DEFAULT_ADDRESS,))
-            credential = _variable("CREDENTIAL") if credential is None else credential
+            self.addresses = _addresses_of_variable()
+            if credential is None:
+                credential = _variable("CREDENTIAL")
+                self._has_token_of_variable = credential is not None
             tls = _TlsVariables.find() if tls is None else tls
         if not (tls is None or callable(tls) or isinstance(tls, ssl.SSLContext)):
             raise invalid("tls", tls, "an ssl.SSLContext, or a function that returns one")
@@ -84,6 +88,8 @@ class Settings:
     def __getstate__(self) -> dict[str, object]:
         if isinstance(self._tls, ssl.SSLContext):
             raise TypeError("tls: an ssl.SSLContext cannot be pickled (expected: a function that returns one)")
+        if self._has_token_of_variable:  # Pickles end up in caches and queues, and the caller never chose this secret.
+            return vars(self) | {"credential": _TokenVariable(self.addresses)}
         return vars(self)
 
     def read_token(self) -> str | None:
@@ -106,6 +112,20 @@ class Settings:
         if member.is_loopback:
             return named_by.is_loopback  # Otherwise that member means its own host.
         return member.secure or not self.credential or not all(given.is_loopback for given in self.addresses)
+
+
+@dataclass(frozen=True)
+class _TokenVariable:
+    """Stands for `CARABINER_CREDENTIAL` in a pickle, and reads it in the process that uses the copy."""
+
+    addresses: list[Address]
+
+    def __call__(self) -> str:
+        if not (token := _variable("CREDENTIAL")):
+            raise ValueError("CARABINER_CREDENTIAL: not set (expected: a token, because a pickled client has none)")
+        if set(self.addresses).isdisjoint(_addresses_of_variable()):  # The token may be that of another cluster.
+            raise invalid("CARABINER_URL", _variable("URL"), f"{self.addresses[0]}, as for the pickled client")
+        return token
 
 
 @dataclass(frozen=True)
@@ -150,6 +170,10 @@ def _read_certificates(path: str) -> str:
 
 def _variable(name: str) -> str | None:
     return os.environ.get(f"CARABINER_{name}", "").strip() or None
+
+
+def _addresses_of_variable() -> list[Address]:
+    return _parse_all("CARABINER_URL", (_variable("URL") or _DEFAULT_ADDRESS,))
 
 
 def _parse_all(field: str, texts: tuple[str, ...]) -> list[Address]:
