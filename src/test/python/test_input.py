@@ -6,6 +6,7 @@ import pytest
 
 from carabiner_client import Client
 from carabiner_client._settings import Address, Settings
+from scripted import working
 
 
 @pytest.mark.parametrize(
@@ -38,6 +39,21 @@ def test_bad_terms(field, values):
 def test_maximum_hold_below_the_minimum_hold():
     with pytest.raises(ValueError, match=r"^at_most: 4 \(expected: 5 to"):
         Client("http://127.0.0.1").lock("a", at_least=5, at_most=4)
+
+
+@pytest.mark.parametrize(
+    ("message", "field"),
+    [
+        ({"price": math.nan}, r"message\.price"),
+        ([0, -math.inf], r"message\[1\]"),
+        ({"seats": {1: "a", "1": "b"}}, r"a key of message\.seats"),
+        ({None: 1}, "a key of message"),
+        ({"text": "caf\udce9"}, r"message\.text"),
+    ],
+)
+def test_value_that_json_would_change(scripted, message, field):
+    with Client(scripted(working).url) as client, pytest.raises(ValueError, match=rf"^{field}: .*expected"):
+        client.call("entity.request", entity="a", key="b", message=message)
 
 
 def test_option_of_redis_py():

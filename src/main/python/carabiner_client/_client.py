@@ -14,7 +14,7 @@ from ._lease import AsyncLockBlock, Lease, LockBlock
 from ._runtime import receive, this_process
 from ._settings import Credential, Settings, Tls
 from ._socket import encode
-from ._terms import LockOptions, Seconds, Terms
+from ._terms import LockOptions, Seconds, Terms, check_json
 
 if TYPE_CHECKING:
     from typing_extensions import Unpack
@@ -90,6 +90,8 @@ class Client:
 
         The request is never sent twice. If it gets no response, the error's code is `internal`.
         """
+        for field, value in args.items():
+            check_json(field, value)
         outcomes: queue.SimpleQueue[Outcome] = queue.SimpleQueue()
         self._engine().call(op, json.loads(encode(args)), outcomes.put)  # A copy, and only of what JSON can carry.
         if isinstance(outcome := receive(outcomes), CarabinerError):

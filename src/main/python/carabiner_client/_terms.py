@@ -11,6 +11,7 @@ Seconds = float | timedelta
 
 _NAME_BYTES_LIMIT = 512
 _UNPRINTABLE = re.compile(r"[\x00-\x1f\x7f-\x9f\ud800-\udfff]")
+_SURROGATE = re.compile(r"[\ud800-\udfff]")
 _TIME_LIMIT = 720 * 3600  # No member can allow a longer time to live.
 
 
@@ -49,6 +50,23 @@ def printable(field: str, text: object, bytes_limit: int) -> str:
     if not isinstance(text, str) or _UNPRINTABLE.search(text) or not 1 <= len(text.encode()) <= bytes_limit:
         raise invalid(field, text, f"a str of 1 to {bytes_limit} bytes in UTF-8, without control characters")
     return text
+
+
+def check_json(field: str, value: object) -> None:
+    """Refuses what would not arrive as it is. `json` makes a str of each key, and a member makes ? of a surrogate."""
+    match value:
+        case dict():
+            for key, entry in value.items():
+                if not isinstance(key, str) or _SURROGATE.search(key):
+                    raise invalid(f"a key of {field}", key, "a str without surrogates")
+                check_json(f"{field}.{key}", entry)
+        case list() | tuple():
+            for index, entry in enumerate(value):
+                check_json(f"{field}[{index}]", entry)
+        case float() if not math.isfinite(value):
+            raise invalid(field, value, "a finite number")
+        case str() if surrogate := _SURROGATE.search(value):  # The text itself may be a secret.
+            raise ValueError(f"{field}: a str with {surrogate[0]!r} (expected: no surrogates, which UTF-8 lacks)")
 
 
 def millis(seconds: float) -> int:
