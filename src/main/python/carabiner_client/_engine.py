@@ -182,7 +182,7 @@ class Engine:
             for listener in requester.end_listeners:
                 listener()
 
-        self._link.subscribe(requester.wake)
+        self._link.subscribe(requester.wake, requester.can_wait_until)
         task = self._tasks[requester] = asyncio.create_task(work)
         task.add_done_callback(ended)
 

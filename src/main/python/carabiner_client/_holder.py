@@ -15,7 +15,7 @@ from ._errors import CarabinerError, HeldError, Json, LostError, Outcome, WaitTi
 from ._link import Link
 from ._renewals import Renewals
 from ._requester import CALL_TIMEOUT, RESPONSE_TIMEOUT, UNKNOWN_OUTCOMES, Requester, new_lease_id
-from ._runtime import backoff, chance, now, this_process
+from ._runtime import URGENT_SHARE, backoff, chance, now, this_process
 from ._socket import Socket
 from ._terms import Terms, millis
 
@@ -90,6 +90,9 @@ class Holder(Requester):
             self._lose("it was never released, and is left to expire")
         self.release()
 
+    def can_wait_until(self, time: float) -> bool:
+        return not self._state.token and not self.ending and time < self.wait_end
+
     def on_other_cluster(self) -> None:
         """The client has followed another cluster. A wait goes on there."""
         if self._state.token:
@@ -134,7 +137,10 @@ class Holder(Requester):
                     raise error
             elif error.code not in UNKNOWN_OUTCOMES and "retryAfter" not in error.details:
                 raise error
-            retry_at = now() + (max(error.details.get("retryAfter", 0), next(pauses)) if outcome else 0)
+            delay = next(pauses) if outcome else 0
+            if not self.can_wait_until(now() + delay):
+                delay *= URGENT_SHARE
+            retry_at = now() + max(error.details.get("retryAfter", 0), delay)
             if outcome and retry_at >= self.wait_end:  # Only an acquire that is left unanswered needs longer.
                 until = self.wait_end + RESPONSE_TIMEOUT
             if retry_at >= self.bounded(until):

@@ -13,13 +13,14 @@ from ._cluster import OwnCluster
 from ._dial import Round
 from ._errors import AccessError, CarabinerError, Json, failure
 from ._failover import TICK_INTERVAL
-from ._runtime import backoff, chance, now
+from ._runtime import URGENT_SHARE, backoff, chance, now
 from ._secrets import Secrets
 from ._settings import Address, Settings
 from ._socket import Socket
 
 _CLOSE_DELAY = 1  # An abandoned socket stays open until its waits have reached the next member (R3).
 _STABLE_PERIOD = 1
+_ROUND_INTERVAL = 2  # A new caller ends a pause only after this time (R1).
 _DISCOVERY_LIMIT = 64
 
 
@@ -34,8 +35,10 @@ class Link:
         self.served_at = -math.inf  # When a lock request was last served, or else the first socket opened.
         self.disconnected_at = -math.inf
         self.loss_listeners: dict[str, Callable[[int], None]] = {}  # By lease ID. They take the token.
-        self._users: dict[Callable[[], None], None] = {}  # In order, so that waits keep theirs at a failover.
+        # In order, so that waits keep theirs at a failover.
+        self._users: dict[Callable[[], None], Callable[[float], bool]] = {}
         self._needed = asyncio.Event()
+        self._has_new_user = asyncio.Event()  # Since the last round began.
         self._settings = settings
         self._discovered: list[Address] = []
         self._cluster = cluster
@@ -43,10 +46,11 @@ class Link:
         self._secrets = Secrets(settings)
         self._in_outage = False
 
-    def subscribe(self, wake: Callable[[], None]) -> None:
+    def subscribe(self, wake: Callable[[], None], can_wait_until: Callable[[float], bool]) -> None:
         """Calls `wake` after each change of `socket` or `refused_at`."""
-        self._users[wake] = None
+        self._users[wake] = can_wait_until
         self._needed.set()
+        self._has_new_user.set()
 
     def unsubscribe(self, wake: Callable[[], None]) -> None:
         del self._users[wake]
@@ -67,11 +71,21 @@ class Link:
             if not is_brief:
                 pauses = backoff()
             elif was_brief or not socket:  # The end of one socket says nothing about the other members (R1).
-                await asyncio.sleep(next(pauses))
+                await self._pause(next(pauses))
                 await self._needed.wait()
             was_brief = is_brief
 
+    async def _pause(self, seconds: float) -> None:
+        ends_at = now() + seconds
+        if not all(can_wait_until(ends_at) for can_wait_until in self._users.values()):
+            seconds *= URGENT_SHARE
+        await asyncio.sleep(min(seconds, _ROUND_INTERVAL))
+        if seconds > _ROUND_INTERVAL:
+            with contextlib.suppress(asyncio.TimeoutError):
+                await asyncio.wait_for(self._has_new_user.wait(), seconds - _ROUND_INTERVAL)
+
     async def _connect(self, left: Address | None) -> Socket | None:
+        self._has_new_user.clear()
         given, read_at = self._settings.addresses, now()
         try:
             attempts = Round(given, self._cluster, self.open_sockets, *await self._secrets.current())

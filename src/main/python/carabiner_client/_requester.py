@@ -9,7 +9,7 @@ from ._alarm import Alarm
 from ._errors import CarabinerError, HeldError, Json, LostError, Outcome, WaitTimeoutError, client_closed, failure
 from ._failover import AT_MOST_ONCE_OPS, seconds_in
 from ._link import Link
-from ._runtime import backoff, now
+from ._runtime import URGENT_SHARE, backoff, now
 from ._socket import Socket
 from ._terms import millis
 
@@ -39,6 +39,10 @@ class Requester:
         if not self.ending:
             self.ending = self.stopped = True
             self.wake()
+
+    def can_wait_until(self, time: float) -> bool:
+        """Whether it costs nothing but time if the next try comes only then."""
+        return False
 
     def bounded(self, until: float) -> float:
         """Returns that time, or the earlier one at which an acquire gives up. Each served request postpones that."""
@@ -123,7 +127,7 @@ class Requester:
             if isinstance(outcome, dict) or (outcome and outcome.code not in (*UNKNOWN_OUTCOMES, "too_many")):
                 return outcome
             is_retry = True
-            await self.pause(now() + (next(pauses) if outcome else 0))
+            await self.pause(now() + (URGENT_SHARE * next(pauses) if outcome else 0))
         return None
 
     async def _checked_socket(self) -> Socket:

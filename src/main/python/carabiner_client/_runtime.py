@@ -19,6 +19,9 @@ T = TypeVar("T")
 
 _INTERRUPT_INTERVAL = 0.2
 
+# What is left of a pause while a lease or the end of a wait is at stake: at most 2 s.
+URGENT_SHARE = 0.4
+
 # Not the shared generator, which applications seed to repeat their results.
 chance = random.SystemRandom()
 
@@ -49,11 +52,11 @@ def this_process() -> tuple[int, int]:
 
 
 def backoff() -> Iterator[float]:
-    """Yields pauses that double up to 2 s, so that even a caller without a wait sees a further try."""
-    longest = 0.1
+    """Yields pauses that double from about 200 ms up to 5 s."""
+    longest = 0.2
     while True:
         yield chance.uniform(longest / 2, longest)
-        longest = min(2 * longest, 2)
+        longest = min(2 * longest, 5)
 
 
 def settle(future: asyncio.Future[T], value: T) -> None:
