@@ -1,13 +1,14 @@
 """How long the client pauses between its tries in an outage, and when it gives up."""
 
 import itertools
+import time
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
 
-from carabiner_client import Client
+from carabiner_client import Client, UnavailableError
 from carabiner_client._runtime import backoff
-from members import until
+from members import TIMEOUT, until
 from scripted import NO_QUORUM, working
 
 
@@ -54,3 +55,20 @@ def test_refused_acquire_is_tried_again_although_its_wait_is_shorter_than_the_pa
     member = scripted(lambda op, args: working(op, args) if member.received("lock.acquire")[1:] else NO_QUORUM)
     with Client(member.url) as client:
         client.acquire("a", wait=0.5).release()
+
+
+def test_without_a_member_an_acquire_fails_before_another_call(scripted):
+    member = scripted(working)
+    with ThreadPoolExecutor() as pool, Client(member.url) as client:
+        client.call("ping")
+        member.stop()
+        until(lambda: member.connections > 1)
+        calling, began = pool.submit(client.call, "lock.get", lock="a"), time.monotonic()
+
+        with pytest.raises(UnavailableError):
+            client.try_lock("a")
+        assert 2.5 <= time.monotonic() - began < 3.9
+        with pytest.raises(UnavailableError):
+            client.try_lock("a")
+        member.refuses = False
+        assert calling.result(TIMEOUT)

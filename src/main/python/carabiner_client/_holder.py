@@ -124,7 +124,7 @@ class Holder(Requester):
         pauses = backoff()
         self._take_new_id()
         while True:
-            socket = await self.connected(min(until, max(self.wait_end, self.link.disconnected_at) + RESPONSE_TIMEOUT))
+            socket = await self.connected(min(until, self.acquire_deadline()))
             outcome = await self._request_grant(socket, until)
             if self.stopped:
                 raise client_closed()

@@ -13,7 +13,8 @@ from ._runtime import URGENT_SHARE, backoff, now
 from ._socket import Socket
 from ._terms import millis
 
-RESPONSE_TIMEOUT = 4  # How long after its wait a request may be refused, or lack a connection (L2).
+RESPONSE_TIMEOUT = 4  # How long after its wait a request may be refused, or lack its first connection (L2).
+_FAILOVER_TIMEOUT = 2.5  # How long after its wait an acquire may lack a later one.
 _UNSERVED_TIMEOUT = 4.8  # The client leaves a stuck member after 4 s, and the next one needs time to grant.
 CALL_TIMEOUT = 10  # Even a busy member responds within this time.
 UNKNOWN_OUTCOMES = ("unavailable", "internal")
@@ -47,6 +48,12 @@ class Requester:
     def bounded(self, until: float) -> float:
         """Returns that time, or the earlier one at which an acquire gives up. Each served request postpones that."""
         return min(until, max(self.wait_end, self.link.served_at) + _UNSERVED_TIMEOUT, self.wait_end + CALL_TIMEOUT)
+
+    def acquire_deadline(self) -> float:
+        """Returns when an acquire gives up if it gets no connection."""
+        if self.link.disconnected_at == -math.inf:
+            return self.wait_end + RESPONSE_TIMEOUT
+        return max(self.wait_end, self.link.disconnected_at) + _FAILOVER_TIMEOUT
 
     def note_response(self, op: str, outcome: Outcome) -> None:
         if op in _LOCK_OPS and isinstance(outcome, _SERVED_OUTCOMES):
@@ -93,14 +100,15 @@ class Requester:
         return outcome
 
     async def call_once(self, op: str, args: Json, tell: Callable[[Outcome], None]) -> None:
+        wait, own_id, is_acquire = seconds_in(args, "wait"), None, op == "lock.acquire"
+        if is_acquire:
+            self.wait_end = self._called_at + wait
         try:
-            socket = await self._checked_socket()
+            socket = await self._checked_socket(self.acquire_deadline() if is_acquire else now() + CALL_TIMEOUT)
         except CarabinerError as error:
             tell(error)
             return
-        wait, own_id = seconds_in(args, "wait"), None
-        if op == "lock.acquire":
-            self.wait_end = self._called_at + wait
+        if is_acquire:
             if wait:
                 args["wait"] = max(1, millis(self.wait_end - now()))
             if args.get("leaseId") is None:
@@ -130,9 +138,9 @@ class Requester:
             await self.pause(now() + (URGENT_SHARE * next(pauses) if outcome else 0))
         return None
 
-    async def _checked_socket(self) -> Socket:
+    async def _checked_socket(self, until: float) -> Socket:
         """A request that is sent only once must not be the one that finds a broken connection."""
-        socket = await self.connected(now() + RESPONSE_TIMEOUT)
+        socket = await self.connected(until)
         if not socket.failover.needs_connection_check(now()):
             return socket
         if await self.ask(socket, "ping", {}, now() + RESPONSE_TIMEOUT) is not None:
