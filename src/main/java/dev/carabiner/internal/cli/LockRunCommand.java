@@ -252,6 +252,10 @@ final class LockRunCommand implements Callable<Integer> {
         try {
             ConnectedCommand.result(set.release());
         } catch (ExecutionException failure) {
+            if (status == ExitStatus.OK && ConnectedCommand.code(failure).equals(Optional.of("lost"))) {
+                terminal.complain(failure); // The loss was not known yet when the work ended.
+                return ExitStatus.LOST;
+            }
             // The lease expires by itself, and the command has done its work. But it may now run again too soon.
             if (!options.atLeast().isZero() && status != ExitStatus.LOST) {
                 terminal.complain("--at-least: the lock may be free earlier: " + Terminal.reason(failure));
