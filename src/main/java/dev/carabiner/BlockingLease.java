@@ -58,9 +58,12 @@ public interface BlockingLease extends AutoCloseable {
 
     /**
      * Releases the lease, and waits up to 2 s for the confirmation, even on an interrupted thread.
-     * After that, the library retries in the background, and logs a failure. Does not throw if the
-     * lease was lost; call {@link #checkHeld} first to detect a loss. Further calls have no effect.
-     * On an event loop it does not wait.
+     * After that, the library retries in the background, and logs a failure. Further calls have no
+     * effect. On an event loop it does not wait.
+     *
+     * @throws LockException {@code lost} if the lease was lost: the work may have overlapped with
+     *     that of another holder. A {@code try} with resources keeps the work's own exception, which
+     *     a call in {@code finally} would hide
      */
     @Override
     void close();

@@ -24,7 +24,7 @@ public interface BlockingLeaseSet extends AutoCloseable {
     /** As {@link BlockingLease#onLost}, once for the first lease that is lost. */
     void onLost(Consumer<Lease.Loss> listener);
 
-    /** As {@link BlockingLease#close}, for all leases. */
+    /** As {@link BlockingLease#close}, for all leases. Releases them all before it throws. */
     @Override
     void close();
 }

@@ -87,6 +87,9 @@ public interface Lease extends AutoCloseable {
      * Use it as {@code try (Lease lease = …)} around code that blocks. Do not use it around code
      * that only starts asynchronous work: that work still runs when the block ends. Use
      * {@link Locks#withLock} there.
+     *
+     * @throws LockException {@code lost} if the lease is known to be lost, unless it was released or
+     *     closed before. Only {@link #release} also waits to learn of a loss from the cluster
      */
     @Override
     void close();

@@ -30,7 +30,7 @@ public interface LeaseSet extends AutoCloseable {
     /** Releases all leases. Waits for all, and fails if any {@link Lease#release} fails. */
     Future<Void> release();
 
-    /** Begins to release all leases, as {@link Lease#close} does. */
+    /** Begins to release all leases, and then throws as {@link Lease#close} does. */
     @Override
     void close();
 }

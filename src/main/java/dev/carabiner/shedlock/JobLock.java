@@ -49,13 +49,13 @@ final class JobLock extends AbstractSimpleLock {
 
     @Override
     protected void doUnlock() {
-        lease.close();
+        release();
     }
 
     @Override
     protected Optional<SimpleLock> doExtend(LockConfiguration next) {
         if (roundedUp && ClockProvider.now().isAfter(lockConfiguration.getLockAtMostUntil())) {
-            lease.close();
+            release();
             return Optional.empty();
         }
         try {
@@ -66,10 +66,21 @@ final class JobLock extends AbstractSimpleLock {
         } catch (LockException | InterruptedException failure) {
             if (failure instanceof LockException refused && refused.code().equals(ErrorCode.LOST.label())) {
                 // ShedLock allows no unlock after this, and the members may still have the lease.
-                lease.close();
+                release();
                 return Optional.empty();
             }
             throw failed("extended", next, failure);
+        }
+    }
+
+    /** In ShedLock, a lock ends at {@code lockAtMostFor}, and a later unlock is no failure. */
+    private void release() {
+        try {
+            lease.close();
+        } catch (LockException failure) {
+            if (!failure.code().equals(ErrorCode.LOST.label())) {
+                throw failure;
+            }
         }
     }
 

@@ -50,6 +50,7 @@ final class BlockingClientIT {
                 .as(Files.readString(output))
                 .containsSubsequence(
                         "lost: EXPIRED",
+                        "close: lost",
                         "closed, left: []",
                         "unauthenticated, left: []",
                         "unavailable, left: []",

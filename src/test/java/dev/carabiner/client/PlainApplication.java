@@ -39,6 +39,8 @@ public final class PlainApplication {
             CompletableFuture<Lease.Loss> loss = new CompletableFuture<>();
             lease.onLost(loss::complete);
             System.out.println("lost: " + loss.get());
+        } catch (LockException failure) {
+            System.out.println("close: " + failure.code());
         }
         printWhatIsLeft("closed");
     }

@@ -179,6 +179,45 @@ final class BlockingLocksIT {
 
     @ParameterizedTest
     @EnumSource
+    void close_afterALoss_throwsOnce_andReleasesTheOtherLeases(Side side) throws Exception {
+        BlockingLeaseSet leases = side.locks().acquireAll(List.of(name, second), NOW);
+        operator.breakLock(name);
+
+        assertFails("lost", leases::close);
+
+        assertThat(operator.isFree(second)).isTrue();
+        leases.close();
+        leases.get(name).close();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void close_afterALoss_hidesNoFailureOfTheWork(Side side) {
+        IOException failure = new IOException("disk full");
+
+        assertThatThrownBy(() -> {
+                    try (BlockingLease lease = side.locks().acquire(name)) {
+                        operator.breakLock(lease.lock());
+                        throw failure;
+                    }
+                })
+                .isSameAs(failure);
+
+        assertThat(failure.getSuppressed()).singleElement().asString().contains("was lost");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void close_ofASetWithAClosedLease_isNoLoss(Side side) throws Exception {
+        try (BlockingLeaseSet leases = side.locks().acquireAll(List.of(name, second), NOW)) {
+            leases.get(name).close();
+        }
+
+        assertThat(List.of(name, second)).allMatch(operator::isFree);
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void lease_renewedDowngradedAndKept_showsAtTheService(Side side) throws Exception {
         try (BlockingLease lease = side.locks().acquire(name, NOW.withoutRenewal())) {
             lease.renew(ofMinutes(10));

@@ -176,7 +176,7 @@ final class BlockingCloseIT {
 
         assertThat(loss).isCompletedWithValue(Lease.Loss.GONE);
         assertFails("lost", lease::checkHeld);
-        lease.close();
+        assertFails("lost", lease::close);
         assertThat(new LockOperator(shared).isFree(name)).isFalse();
         new LockOperator(shared).breakLock(name);
     }

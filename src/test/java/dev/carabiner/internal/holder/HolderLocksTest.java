@@ -1,6 +1,7 @@
 package dev.carabiner.internal.holder;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.Lease;
@@ -374,6 +375,29 @@ final class HolderLocksTest {
         }
         release = link.take("lock.release");
         assertThat(release.args().getString("lock")).isEqualTo("jobs");
+    }
+
+    @Test
+    void close_ofALeaseThatExpiredInAPause_throwsOnce_andBeginsItsRelease() {
+        Lease lease = acquired(TEN_SECONDS);
+        time.pauseMillis(10_000);
+
+        assertThatThrownBy(lease::close)
+                .isInstanceOfSatisfying(
+                        LockException.class, lost -> assertThat(lost.code()).isEqualTo("lost"));
+
+        assertThat(link.count("lock.release")).isOne();
+        lease.close();
+    }
+
+    @Test
+    void close_afterAReleaseHasReportedTheLoss_doesNothing() {
+        try (Lease lease = acquired(TEN_SECONDS)) {
+            time.pauseMillis(10_000);
+            Future<Void> releasing = lease.release();
+            time.settle();
+            assertThat(code(releasing)).isEqualTo("lost");
+        }
     }
 
     @Test

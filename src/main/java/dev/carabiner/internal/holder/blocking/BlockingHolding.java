@@ -1,5 +1,6 @@
 package dev.carabiner.internal.holder.blocking;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.carabiner.BlockingLease;
 import dev.carabiner.BlockingLeaseSet;
 import dev.carabiner.BlockingLocks;
@@ -61,11 +62,13 @@ abstract sealed class BlockingHolding {
     }
 
     public void close() {
-        var _ = release();
+        HolderLease.closeAll(holderLeases(), this::release);
     }
 
     /** Releases, and waits a limited time. Returns false if a lease is known to have been lost. */
+    @CanIgnoreReturnValue
     boolean release() {
+        holderLeases().forEach(HolderLease::markClosed);
         boolean heldToTheEnd = isHeld();
         CompletableFuture<Boolean> lasted = shared.threads()
                 .begin(() -> {
@@ -105,7 +108,7 @@ abstract sealed class BlockingHolding {
             L self, LockOptions options, BlockingLocks.Work<L, T, E> work) throws E {
         if (!isHeld()) {
             held.holdAtLeast(Duration.ZERO); // Another caller must be able to do the work.
-            close();
+            release();
             throw new LockException(ServiceErrors.lost("the lease of " + held.lock() + " ended before the work began"));
         }
         T result;

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.holder.lease;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.Lease;
 import dev.carabiner.LockException;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -48,6 +50,9 @@ public final class HolderLease implements Lease, Holding {
     private final Promise<Void> released = Promise.promise();
     private final Promise<Void> ended = Promise.promise();
     private final Promise<Void> settled = Promise.promise();
+
+    /** Whether a caller has released or closed the lease, and so has had its chance to learn of a loss. */
+    private final AtomicBoolean closed = new AtomicBoolean();
 
     /** Written on the holder's context only. */
     private volatile Stage stage = Stage.HELD;
@@ -133,6 +138,20 @@ public final class HolderLease implements Lease, Holding {
         return stage == Stage.HELD && leftNanos() > 0;
     }
 
+    /** Whether the lease is known to have ended before its release. May be called from any thread. */
+    public boolean wasLost() {
+        Stage now = stage;
+        return now == Stage.LOST
+                || (now == Stage.HELD && leftNanos() <= 0)
+                || ServiceErrors.is(ErrorCode.LOST, released.future().cause());
+    }
+
+    /** Notes that a caller releases or closes the lease. Returns true for the first one. */
+    @CanIgnoreReturnValue
+    public boolean markClosed() {
+        return !closed.getAndSet(true);
+    }
+
     private long leftNanos() {
         long now = context.nanoTime();
         long until = untilNanos;
@@ -188,6 +207,7 @@ public final class HolderLease implements Lease, Holding {
 
     @Override
     public Future<Void> release() {
+        markClosed();
         Promise<Void> promise = context.batchedPromise();
         context.run(
                 () -> releaseHere().onComplete(promise),
@@ -197,6 +217,26 @@ public final class HolderLease implements Lease, Holding {
 
     @Override
     public void close() {
+        closeAll(List.of(this), this::releaseAndLog);
+    }
+
+    /**
+     * Runs the release of these leases, and then throws {@code lost} if one of them was lost that no
+     * caller had released or closed before.
+     */
+    public static void closeAll(List<HolderLease> leases, Runnable release) {
+        List<HolderLease> open = leases.stream().filter(HolderLease::markClosed).toList();
+        release.run();
+        for (HolderLease lease : open) {
+            if (lease.wasLost()) {
+                throw new LockException(ServiceErrors.lost("the lease of " + lease.lock()
+                        + " was lost before it was closed; the work may have overlapped with another holder's"));
+            }
+        }
+    }
+
+    /** Begins the release, for a caller that does not await it. */
+    public void releaseAndLog() {
         release()
                 .onFailure(failure -> LOG.log(
                         Level.WARNING, "release of lock {0} was not confirmed: {1}", lock(), failure.getMessage()));

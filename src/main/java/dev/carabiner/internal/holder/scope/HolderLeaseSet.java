@@ -79,6 +79,7 @@ public final class HolderLeaseSet implements LeaseSet, Holding {
 
     @Override
     public Future<Void> release() {
+        leases.forEach(HolderLease::markClosed);
         Promise<Void> promise = context.promise();
         context.run(
                 () -> releaseHere().onComplete(promise),
@@ -104,7 +105,7 @@ public final class HolderLeaseSet implements LeaseSet, Holding {
 
     @Override
     public void close() {
-        leases.forEach(Lease::close);
+        HolderLease.closeAll(leases, () -> leases.forEach(HolderLease::releaseAndLog));
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.carabiner.internal.holder.scope;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.carabiner.ErrorCode;
@@ -211,6 +212,19 @@ final class LeaseSetTest {
         work.complete("done");
         confirmPlainly("lock.release", "a");
         assertThat(code(done)).isEqualTo("lost");
+    }
+
+    @Test
+    void close_ofASetThatHasLostItsFirstLease_releasesTheOtherAndThrowsOnce() {
+        Future<LeaseSet> acquiring = locks.acquireAll(List.of("a", "b"), OPTIONS);
+        Asked first = grant("a");
+        grant("b");
+        link.tell("lock.lost", JsonObject.of("lock", "a", "leaseId", first.leaseId(), "token", 1, "reason", "broken"));
+
+        assertThatThrownBy(acquiring.result()::close).hasMessageContaining("was lost");
+
+        confirmPlainly("lock.release", "b");
+        acquiring.result().close();
     }
 
     @Test
