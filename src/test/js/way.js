@@ -34,10 +34,22 @@ async function acquire(wait, locks) {
   }
 }
 
+/**
+ * @param {number} ttl
+ * @param {string} lock
+ */
+async function drop(ttl, lock) {
+  await client.locks.acquire(lock, { ttl });
+  await globalThis.gc({ type: 'major', execution: 'async' }); // In a later task, where no stack refers to the lease.
+  console.log(lock, 'dropped');
+}
+
 for await (const line of createInterface({ input: process.stdin })) {
   const [verb, first, ...rest] = line.split(' ');
   if (verb === 'acquire') {
     acquire(Number(first), rest);
+  } else if (verb === 'drop') {
+    drop(Number(first), rest[0]);
   } else {
     calls.get(first)[verb]();
   }

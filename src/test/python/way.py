@@ -1,6 +1,7 @@
 """The Python client as a way in. `ScriptDriver` describes the lines that it reads and writes."""
 
 import asyncio
+import gc
 import sys
 
 from carabiner_client import AccessError, CarabinerError, Client
@@ -32,6 +33,10 @@ async def main() -> None:
             case ["acquire", millis, lock]:
                 release = asyncio.Event()
                 calls[lock] = asyncio.create_task(acquire(lock, int(millis) / 1000, release)), release
+            case ["drop", millis, lock]:
+                client.acquire(lock, ttl=int(millis) / 1000)
+                gc.collect()
+                say(lock, "dropped")
             case ["cancel", lock]:
                 calls[lock][0].cancel()
             case ["release", lock]:

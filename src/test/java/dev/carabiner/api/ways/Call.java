@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 /** One acquire through a driver, on a thread of its own. After a grant, it holds the locks until it is closed. */
 final class Call implements AutoCloseable {
     private final CompletableFuture<Outcome> outcome = new CompletableFuture<>();
+    private final CompletableFuture<Outcome> end = new CompletableFuture<>();
     private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
     private final List<String> locks;
     private final Thread thread;
@@ -51,6 +52,12 @@ final class Call implements AutoCloseable {
         thread.interrupt();
     }
 
+    /** Ends the work, and returns what its caller sees then. */
+    Outcome finish() throws Exception {
+        close();
+        return end.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+    }
+
     /** Releases the locks, or ends the wait. */
     @Override
     public void close() {
@@ -68,6 +75,7 @@ final class Call implements AutoCloseable {
                 answer(Outcome.GRANTED);
                 closed.join();
             });
+            answer(Outcome.RELEASED);
         } catch (Exception failure) {
             System.out.println(lock() + ": " + failure);
             fail(failure instanceof ExecutionException && failure.getCause() != null ? failure.getCause() : failure);
@@ -87,12 +95,15 @@ final class Call implements AutoCloseable {
             failure.addSuppressed(unknownCode);
         }
         outcome.completeExceptionally(failure);
+        end.completeExceptionally(failure);
     }
 
     private void answer(Outcome answer) {
         if (!outcome.isDone()) {
             answeredNanos = System.nanoTime();
             outcome.complete(answer);
+        } else {
+            end.complete(answer);
         }
     }
 }

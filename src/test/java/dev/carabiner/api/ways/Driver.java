@@ -4,6 +4,7 @@ import dev.carabiner.Carabiner;
 import dev.carabiner.LockException;
 import dev.carabiner.client.ClientOptions;
 import io.vertx.core.Future;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -14,10 +15,16 @@ interface Driver {
     /**
      * Takes the locks, does the work, and releases them. Only a way that has {@code acquireAll} gets several.
      *
-     * @throws LockException with a code that {@link Outcome#of} reads, for a documented failure of the way
+     * @throws LockException with a code that {@link Outcome#of} reads, for a documented failure of the way,
+     *     also after the work
      * @throws InterruptedException after an interrupt, on which the driver cancels as the way's callers do
      */
     void withLocks(List<String> locks, Wait wait, Work work) throws Exception;
+
+    /** Takes a free lock, and drops every reference to its lease. Another process then collects its garbage. */
+    default void acquireAndDrop(String lock, Duration ttl) throws Exception {
+        throw new UnsupportedOperationException("this way has no lease to drop");
+    }
 
     default void close() throws Exception {}
 

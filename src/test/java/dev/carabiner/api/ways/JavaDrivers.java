@@ -9,6 +9,7 @@ import dev.carabiner.Lease;
 import dev.carabiner.LeaseSet;
 import dev.carabiner.LeasedLock;
 import dev.carabiner.LockException;
+import dev.carabiner.LockOptions;
 import dev.carabiner.LockRequest;
 import dev.carabiner.Locks;
 import dev.carabiner.Warnings;
@@ -23,6 +24,7 @@ import io.vertx.core.VertxException;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.eventbus.EventBusOptions;
 import io.vertx.core.shareddata.Lock;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,10 +38,28 @@ import java.util.concurrent.TimeUnit;
 final class JavaDrivers {
     private JavaDrivers() {}
 
-    private record Closing(Driver driver, Runnable closer) implements Driver {
+    /** Takes a lock, and keeps no reference to its lease. */
+    interface Acquire {
+        void andDrop(String lock, LockOptions options) throws Exception;
+    }
+
+    record JavaDriver(Driver driver, Acquire acquire, Runnable closer) implements Driver {
+        JavaDriver(Driver driver, Acquire acquire) {
+            this(driver, acquire, () -> {});
+        }
+
+        JavaDriver closing(Runnable closer) {
+            return new JavaDriver(driver, acquire, closer);
+        }
+
         @Override
         public void withLocks(List<String> locks, Wait wait, Work work) throws Exception {
             driver.withLocks(locks, wait, work);
+        }
+
+        @Override
+        public void acquireAndDrop(String lock, Duration ttl) throws Exception {
+            acquire.andDrop(lock, Wait.LONG.options().withTtl(ttl));
         }
 
         @Override
@@ -48,8 +68,8 @@ final class JavaDrivers {
         }
     }
 
-    static Driver locks(Locks locks) {
-        return (names, wait, work) -> {
+    static JavaDriver locks(Locks locks) {
+        Driver driver = (names, wait, work) -> {
             if (names.size() > 1) {
                 LeaseSet set = result(locks.acquireAll(names, wait.options()));
                 work.run(set.lost()::isComplete);
@@ -66,13 +86,16 @@ final class JavaDrivers {
                 throw cancelled;
             }
         };
+        return new JavaDriver(driver, (name, options) -> {
+            var _ = result(locks.acquire(name, options));
+        });
     }
 
     static Driver carabinerClient(Target target) throws Exception {
         Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
         try {
             CarabinerClient client = result(CarabinerClient.connect(vertx, target.clientOptions()));
-            return new Closing(locks(client.locks()), () -> await(vertx.close()));
+            return locks(client.locks()).closing(() -> await(vertx.close()));
         } catch (ExecutionException failed) {
             await(vertx.close());
             throw failed;
@@ -92,7 +115,10 @@ final class JavaDrivers {
                 work.run(isLost(lease));
             }
         };
-        return new Closing(driver, client::close);
+        Acquire acquire = (name, options) -> {
+            var _ = client.locks().acquire(name, options);
+        };
+        return new JavaDriver(driver, acquire, client::close);
     }
 
     static Driver asyncClient(Target target) throws Exception {
@@ -119,7 +145,11 @@ final class JavaDrivers {
                 throw cancelled;
             }
         };
-        return new Closing(driver, () -> client.close().toCompletableFuture().join());
+        Acquire acquire = (name, options) -> {
+            var _ = client.acquire(name, options).toCompletableFuture().get();
+        };
+        return new JavaDriver(
+                driver, acquire, () -> client.close().toCompletableFuture().join());
     }
 
     static Driver asLock(Target target) {
@@ -132,10 +162,19 @@ final class JavaDrivers {
             try {
                 work.run(isLost(lock.lease()));
             } finally {
-                lock.unlock();
+                unlock(lock);
             }
         };
-        return new Closing(driver, client::close);
+        return new JavaDriver(
+                driver, (name, options) -> client.locks().asLock(name, options).lock(), client::close);
+    }
+
+    private static void unlock(LeasedLock lock) {
+        try {
+            lock.unlock();
+        } catch (IllegalMonitorStateException lost) {
+            throw new LockException("lost", lost.toString());
+        }
     }
 
     static Callable<Boolean> isLost(BlockingLease lease) {
@@ -145,8 +184,8 @@ final class JavaDrivers {
     }
 
     /** Every failure is a timeout, which gives a reason unless the lock was held. Only the log tells of a loss. */
-    static Driver getLock(Vertx vertx) {
-        return (names, wait, work) -> {
+    static JavaDriver getLock(Vertx vertx) {
+        Driver driver = (names, wait, work) -> {
             String name = names.get(0);
             try (Warnings log = Warnings.open()) {
                 Lock lock = result(vertx.sharedData().getLockWithTimeout(name, wait.millis));
@@ -161,6 +200,9 @@ final class JavaDrivers {
                 throw new LockException(text.equals(timeout) ? "timeout" : "unavailable", text);
             }
         };
+        return new JavaDriver(driver, (name, options) -> {
+            var _ = result(vertx.sharedData().getLock(name)); // Its time to live is a setting.
+        });
     }
 
     /** Starts an application in remote mode. */
@@ -171,6 +213,6 @@ final class JavaDrivers {
                 .with(new VertxOptions().setEventBusOptions(new EventBusOptions().setHost("127.0.0.1")))
                 .withClusterManager(new CarabinerClusterManager(new ClusterSettings(1, settings).nextMember(Map.of())))
                 .buildClustered());
-        return new Closing(getLock(vertx), () -> await(vertx.close()));
+        return getLock(vertx).closing(() -> await(vertx.close()));
     }
 }

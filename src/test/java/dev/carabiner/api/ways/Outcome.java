@@ -15,6 +15,8 @@ enum Outcome {
     DENIED,
     CANCELLED,
     LOST,
+    /** The call has ended as a success. */
+    RELEASED,
     /** The lock has no holder and no waiter. */
     FREE,
     /** The lock still has the holder that it had. */

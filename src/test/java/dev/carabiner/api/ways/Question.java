@@ -9,6 +9,7 @@ import static dev.carabiner.api.ways.Outcome.KEPT;
 import static dev.carabiner.api.ways.Outcome.LOST;
 import static dev.carabiner.api.ways.Outcome.NOT_ACQUIRED;
 import static dev.carabiner.api.ways.Outcome.NO_CONNECTION;
+import static dev.carabiner.api.ways.Outcome.RELEASED;
 import static dev.carabiner.api.ways.Outcome.TIMEOUT;
 import static dev.carabiner.api.ways.Outcome.UNAVAILABLE;
 import static dev.carabiner.api.ways.Way.AS_LOCK;
@@ -43,7 +44,10 @@ enum Question {
 
     CANCELLATION(CANCELLED, Difference.NO_CANCEL),
 
+    DROPPED_LEASE(KEPT, Difference.NO_HANDLE),
+
     BROKEN_LEASE(LOST),
+    END_OF_WORK_AFTER_A_LOSS(LOST, Difference.RELEASE_HAS_NO_OUTCOME),
     RENEWAL_AFTER_A_SECOND_GRANT(LOST),
     RELEASE_AFTER_A_SECOND_GRANT(KEPT),
 
@@ -67,7 +71,11 @@ enum Question {
         CALLER_CONNECTS(NO_CONNECTION, HTTP, WEB_SOCKET),
         /** These clients last as long as their application, so they treat a refusal as an outage. */
         AWAITS_A_VALID_TOKEN(UNAVAILABLE, WITH_LOCK, REMOTE_GET_LOCK),
+        /** The release of Vert.x's {@code Lock} cannot fail, so only the log tells of a loss. */
+        RELEASE_HAS_NO_OUTCOME(RELEASED, MEMBER_GET_LOCK, REMOTE_GET_LOCK),
 
+        /** Not asked: the caller renews by itself, or the lease belongs to a method or a process. */
+        NO_HANDLE(HTTP, WEB_SOCKET, EVENT_BUS, WITH_LOCK, COMMAND),
         /** Not asked: a member has no connection to itself, and no token. */
         IN_A_MEMBER(EVENT_BUS, MEMBER_LOCKS, MEMBER_GET_LOCK),
         /** Not asked: only a pod leaves the time for connecting out of a wait that has begun. */

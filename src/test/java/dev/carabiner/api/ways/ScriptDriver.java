@@ -1,18 +1,23 @@
 package dev.carabiner.api.ways;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.carabiner.LockException;
 import dev.carabiner.build.Programs;
 import dev.carabiner.client.JavaScript;
+import dev.carabiner.cluster.TestCluster;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Drives one client in another language, in a process that lasts as long as this driver. The first
@@ -20,7 +25,8 @@ import java.util.concurrent.LinkedBlockingQueue;
  *
  * <p>The process reads the lines {@code acquire MILLIS LOCK…}, {@code cancel LOCK} and {@code release LOCK}.
  * It may write {@code LOCK granted} and {@code LOCK lost}. It ends each call with {@code LOCK released},
- * {@code LOCK cancelled}, or {@code LOCK failed CODE MESSAGE}.
+ * {@code LOCK cancelled}, or {@code LOCK failed CODE MESSAGE}. To {@code drop TTL_MILLIS LOCK}, it
+ * responds with {@code LOCK dropped}.
  */
 final class ScriptDriver implements Driver {
     private static final Path PYTHON = Path.of(".ci/tools/python-oldest/bin/python");
@@ -31,7 +37,7 @@ final class ScriptDriver implements Driver {
 
     static Driver javaScript(Target target) throws IOException {
         String node = JavaScript.node().toString();
-        return new ScriptDriver(target, node, "--no-warnings", "src/test/js/way.js");
+        return new ScriptDriver(target, node, "--no-warnings", "--expose-gc", "src/test/js/way.js");
     }
 
     static Driver python(Target target) throws IOException {
@@ -65,11 +71,21 @@ final class ScriptDriver implements Driver {
         if (reply.equals("granted")) {
             work.run(() -> own.contains("lost"));
             input.println("release " + call);
-            reply = own.take();
+            do {
+                reply = own.take();
+            } while (reply.equals("lost"));
         }
         if (!reply.equals("released")) {
             throw new LockException(reply.replaceFirst("^failed (\\w+).*", "$1"), reply);
         }
+    }
+
+    @Override
+    public void acquireAndDrop(String lock, Duration ttl) throws InterruptedException {
+        BlockingQueue<String> own = new LinkedBlockingQueue<>();
+        replies.put(lock, own);
+        input.println("drop " + ttl.toMillis() + " " + lock);
+        assertThat(own.poll(TestCluster.TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isEqualTo("dropped");
     }
 
     @Override

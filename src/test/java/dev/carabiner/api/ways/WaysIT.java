@@ -10,8 +10,12 @@ import dev.carabiner.SharedMembers;
 import dev.carabiner.ThreeMembers;
 import dev.carabiner.api.ways.Callers.Caller;
 import dev.carabiner.api.ways.Driver.Target;
+import io.vertx.core.json.JsonArray;
+import java.time.Duration;
 import java.util.EnumSet;
+import java.util.OptionalInt;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,6 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(SharedMembers.class)
 final class WaysIT {
     private static final EnumSet<Way> PROCESSES = EnumSet.of(Way.JAVASCRIPT, Way.PYTHON, Way.COMMAND);
+    private static final Duration DROPPED_TTL = Duration.ofSeconds(12); // Its first renewal comes after a third.
 
     private final ThreeMembers members;
     private final LockOperator operator;
@@ -55,7 +60,9 @@ final class WaysIT {
             callers.ask(Question.HELD_SHORT_WAIT, caller -> held(caller, Wait.SHORT));
             callers.ask(Question.HELD_LONG_WAIT_UNTIL_THE_RELEASE, this::heldUntilTheRelease);
             callers.ask(Question.CANCELLATION, this::cancellation);
+            askAboutDroppedLeases(callers);
             callers.ask(Question.BROKEN_LEASE, this::brokenLease);
+            callers.ask(Question.END_OF_WORK_AFTER_A_LOSS, this::endOfWorkAfterALoss);
             callers.assertAsInTheTable();
         }
     }
@@ -96,6 +103,36 @@ final class WaysIT {
         return leavingNothing(call);
     }
 
+    private void askAboutDroppedLeases(Callers callers) throws InterruptedException {
+        String suffix = "-" + UUID.randomUUID();
+        callers.ask(Question.DROPPED_LEASE, caller -> {
+            caller.driver().acquireAndDrop(caller.way + suffix, DROPPED_TTL);
+            return Outcome.KEPT;
+        });
+        System.gc(); // Once for all ways, because it also stops the members.
+        callers.ask(Question.DROPPED_LEASE, caller -> droppedLease(caller.way + suffix));
+    }
+
+    private Outcome droppedLease(String lock) throws Exception {
+        OptionalInt atTheDrop = renewals(lock);
+        awaitThat(
+                "a renewal, or the end of the lease",
+                () -> atTheDrop.isEmpty() || !renewals(lock).equals(atTheDrop));
+        if (operator.isFree(lock)) {
+            return Outcome.FREE;
+        }
+        operator.breakLock(lock);
+        return Outcome.KEPT;
+    }
+
+    /** Empty if the lock has no holder. */
+    private OptionalInt renewals(String lock) {
+        JsonArray holders = operator.document(lock).getJsonArray("holders");
+        return holders.isEmpty()
+                ? OptionalInt.empty()
+                : OptionalInt.of(holders.getJsonObject(0).getInteger("renewals"));
+    }
+
     private Outcome brokenLease(Caller caller) throws Exception {
         try (Call call = caller.hold()) {
             assertThat(call.isLost()).as("lost before the break").isFalse();
@@ -103,6 +140,13 @@ final class WaysIT {
             awaitThat("the holder learns of the loss", call::isLost);
             return Outcome.LOST;
         }
+    }
+
+    /** The work never asks whether it has lost its lease. */
+    private Outcome endOfWorkAfterALoss(Caller caller) throws Exception {
+        Call call = caller.hold();
+        operator.breakLock(call.lock());
+        return call.finish();
     }
 
     /** Returns the outcome of a call, once it has ended and left no lease or wait behind. */
