@@ -100,6 +100,9 @@ final class MemberSocket {
         handshake.setHost(ip);
         handshake.setPort(address.port());
         handshake.setSsl(address.tls());
+        // Nothing else can close a connection whose handshake is pending, and Vert.x allows 50 to an
+        // address. This is later than the dialer gives up, so that it names the reason.
+        handshake.setIdleTimeout(options.silence().multipliedBy(3).toMillis());
         // Absolute, or Vert.x would put an IPv6 address into it without brackets.
         handshake.setURI(new Address(ip, address.port(), address.tls(), address.path()).toString());
         handshake.putHeader("Host", address.authority().replaceFirst(address.tls() ? ":443$" : ":80$", ""));

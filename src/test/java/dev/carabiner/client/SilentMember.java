@@ -22,6 +22,7 @@ final class SilentMember {
     private final NetServer server;
     private final boolean shakingHands;
     private final AtomicInteger connections = new AtomicInteger();
+    private final AtomicInteger closes = new AtomicInteger();
 
     /**
      * @param shakingHands whether to complete the handshake; otherwise it is silent from
@@ -35,6 +36,7 @@ final class SilentMember {
 
     private void accept(NetSocket socket) {
         connections.incrementAndGet();
+        socket.closeHandler(closed -> closes.incrementAndGet());
         socket.exceptionHandler(reset -> {});
         socket.handler(bytes -> {
             Matcher key = KEY.matcher(bytes.toString());
@@ -62,5 +64,10 @@ final class SilentMember {
 
     int connections() {
         return connections.get();
+    }
+
+    /** How many of its connections the clients have closed. */
+    int closes() {
+        return closes.get();
     }
 }
