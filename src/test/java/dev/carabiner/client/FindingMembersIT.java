@@ -18,6 +18,9 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
 import io.vertx.junit5.VertxExtension;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -30,6 +33,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how a client finds members: behind a host name with several addresses, and by discovery. */
 @ExtendWith(VertxExtension.class)
@@ -45,20 +51,30 @@ final class FindingMembersIT {
     /** The last bytes of the loopback addresses that the DNS server gives for any name. */
     private volatile List<Integer> records = List.of();
 
+    private volatile int ttlSeconds;
+    private volatile boolean dnsIsDown;
+
+    private Path hosts;
     private Vertx members;
     private Vertx clients;
 
     @BeforeEach
-    void start(Vertx unclustered) {
+    void start(Vertx unclustered, @TempDir Path folder) throws IOException {
         members = unclustered;
         DatagramSocket dns = members.createDatagramSocket();
-        dns.handler(query -> dns.send(answer(query.data()), query.sender().port(), "127.0.0.1")
-                .onFailure(gone -> {}));
+        dns.handler(query -> {
+            if (!dnsIsDown) {
+                dns.send(answer(query.data()), query.sender().port(), "127.0.0.1")
+                        .onFailure(gone -> {});
+            }
+        });
         int port = TestCluster.await(dns.listen(0, "127.0.0.1")).localAddress().port();
+        hosts = Files.writeString(folder.resolve("hosts"), HOSTS);
         clients = Vertx.vertx(new VertxOptions()
                 .setAddressResolverOptions(new AddressResolverOptions()
-                        .setHostsValue(Buffer.buffer(HOSTS))
+                        .setHostsPath(hosts.toString())
                         .addServer("127.0.0.1:" + port)
+                        .setQueryTimeout(60_000)
                         .setSearchDomains(List.of())));
     }
 
@@ -68,13 +84,13 @@ final class FindingMembersIT {
         TestCluster.await(clients.close());
     }
 
-    /** Answers a DNS query (RFC 1035, section 4.1) with A records that must not be cached. */
+    /** Answers a DNS query (RFC 1035, section 4.1) with A records. */
     private Buffer answer(Buffer query) {
         List<Integer> found = query.getShort(query.length() - 4) == 1 ? records : List.of();
         Buffer answer = query.copy().setShort(2, (short) 0x8180).setShort(6, (short) found.size());
         found.forEach(last -> answer.appendShort((short) 0xc00c) // The name of the question.
                 .appendInt(0x0001_0001)
-                .appendInt(0)
+                .appendInt(ttlSeconds)
                 .appendShort((short) 4)
                 .appendInt(0x7f00_0000 | last));
         return answer;
@@ -155,6 +171,39 @@ final class FindingMembersIT {
 
         assertThat(TestCluster.await(link.call("lock.get", LOCK))).isEqualTo(LOCK);
         assertThat(first.handshakes()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {NAME, "pods.test"})
+    void name_thatMovesInTheHostsFileOrWithinItsTtl_isFollowed(String name) throws IOException {
+        Platform.assumeLoopbackAddresses();
+        FakeMember first = new FakeMember(members);
+        FakeMember moved = new FakeMember(members, at("127.0.0.3", first.port()));
+        first.echo();
+        moved.echo();
+        records = List.of(1);
+        ttlSeconds = 600;
+        ReconnectingSocket link = opened(options("ws://" + name + ":" + first.port()));
+
+        records = List.of(3);
+        Files.writeString(hosts, "127.0.0.3 " + NAME + "\n");
+        retire(first, link);
+
+        assertThat(TestCluster.await(link.call("lock.get", LOCK))).isEqualTo(LOCK);
+        assertThat(moved.asked()).hasSize(1);
+    }
+
+    @Test
+    void name_whileDnsIsDown_isReachedWithinItsTtl() {
+        FakeMember member = new FakeMember(members);
+        records = List.of(1);
+        ttlSeconds = 600;
+        var _ = opened(options("ws://pods.test:" + member.port()));
+
+        dnsIsDown = true;
+        member.close(1001);
+
+        TestCluster.awaitUntil("another socket", () -> member.sockets().size() == 2);
     }
 
     private FakeMember welcoming(String cluster, FakeMember... others) {
