@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One pending call. The client may send it to several members: retries with the same lease id have
@@ -373,10 +374,27 @@ final class Request {
      * @throws OperationFailure {@code bad_request} if they have no JSON form
      */
     static JsonObject copied(JsonObject args) {
+        JsonObject copy;
         try {
-            return args.copy();
+            copy = args.copy();
         } catch (RuntimeException noJson) {
             throw BadRequests.because("args", "not JSON", "an object of JSON values");
+        }
+        requireFinite("args", copy);
+        return copy;
+    }
+
+    /** JSON has no NaN and no infinity, and Jackson would write them as strings. */
+    private static void requireFinite(String field, @Nullable Object value) {
+        if (value instanceof JsonObject object) {
+            object.forEach(entry -> requireFinite(field + "." + entry.getKey(), entry.getValue()));
+        } else if (value instanceof JsonArray array) {
+            for (int i = 0; i < array.size(); i++) {
+                requireFinite(field + "[" + i + "]", array.getValue(i));
+            }
+        } else if ((value instanceof Double || value instanceof Float)
+                && !Double.isFinite(((Number) value).doubleValue())) {
+            throw BadRequests.of(field, value, "a finite number");
         }
     }
 }

@@ -175,6 +175,15 @@ final class RequestTest {
     }
 
     @Test
+    void copied_ofANumberThatJsonLacks_isABadRequest() {
+        JsonObject args = JsonObject.of("message", JsonObject.of("rates", JsonArray.of(0.5, Double.NaN)));
+
+        assertThatThrownBy(() -> Request.copied(args))
+                .isInstanceOf(OperationFailure.class)
+                .hasMessage("args.message.rates[1]: NaN (expected: a finite number)");
+    }
+
+    @Test
     void holding_isCutToWhatTheMemberOfEachConnectionTakes() {
         JsonArray holding = new JsonArray(Collections.nCopies(100, JsonObject.of("lock", "held", "token", 1)));
         Request request = request("lock.acquire", lock().put("holding", holding));
