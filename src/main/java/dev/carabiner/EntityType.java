@@ -15,8 +15,9 @@ import java.util.Optional;
  * A component of a record may also be an {@code Optional}, a {@code List}, a {@code Set}, or a
  * {@code Map} with {@code String} keys. No value is null, except a reply of the type {@code Void}.
  *
- * <p>Values travel as JSON, such as {@code {"type":"Deposit","amount":10}}. Unknown fields are
- * ignored. So use a new {@code Optional} component only once all hosts know it.
+ * <p>Values travel as JSON, such as {@code {"type":"Deposit","amount":10}}. A host refuses a
+ * message with a field that it does not know. So leave a new {@code Optional} component empty until all
+ * hosts know it. A sender ignores unknown fields of a reply.
  *
  * @param <M> the type of the messages
  * @param <R> the type of the replies

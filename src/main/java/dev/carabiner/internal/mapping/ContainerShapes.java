@@ -1,5 +1,6 @@
 package dev.carabiner.internal.mapping;
 
+import dev.carabiner.internal.protocol.EntityArgs;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -96,7 +97,9 @@ final class ContainerShapes {
                 int depth) {
             Map<String, @Nullable Object> converted = new LinkedHashMap<>();
             for (Map.Entry<?, ?> entry : entries) {
-                String key = Shape.as(String.class, entry.getKey(), "keys that are strings");
+                if (!(entry.getKey() instanceof String key) || !EntityArgs.isUnicode(key)) {
+                    throw Misfit.of(entry.getKey(), "keys that are strings of valid Unicode");
+                }
                 try {
                     converted.put(key, how.apply(entry.getValue(), depth));
                 } catch (Misfit misfit) {

@@ -19,7 +19,7 @@ public final class JsonMapping<T> {
     }
 
     /**
-     * Creates the mapping of a type.
+     * Creates the mapping of a type, which refuses unknown fields.
      *
      * @param field what errors call a value of it, such as {@code message}
      * @throws IllegalArgumentException naming the component whose type cannot be carried
@@ -30,7 +30,13 @@ public final class JsonMapping<T> {
 
     /** The same, but knows only these cases of sealed interfaces, wherever they occur. */
     public static <T> JsonMapping<T> of(String field, Class<T> type, Predicate<Class<?>> cases) {
-        return new JsonMapping<>(field, type == Void.class ? PlainShapes.NOTHING : new Shapes(cases).of(type, field));
+        return new JsonMapping<>(field, new Shapes(cases, UnknownFields.REFUSED).of(type, field));
+    }
+
+    /** Creates the mapping of a reply, which ignores unknown fields, and may be {@code Void}. */
+    static <T> JsonMapping<T> ofReply(Class<T> type) {
+        Shapes shapes = new Shapes(any -> true, UnknownFields.IGNORED);
+        return new JsonMapping<>("reply", type == Void.class ? PlainShapes.NOTHING : shapes.of(type, "reply"));
     }
 
     /**

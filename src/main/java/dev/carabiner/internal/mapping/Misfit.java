@@ -27,6 +27,10 @@ final class Misfit extends RuntimeException {
         return new Misfit(field -> BadRequests.because(field, what, expected));
     }
 
+    static Misfit unknown(String expected) {
+        return new Misfit(field -> BadRequests.unknown(field, "field", expected));
+    }
+
     Misfit inField(String name) {
         path = "." + BadRequests.printable(name) + path;
         return this;

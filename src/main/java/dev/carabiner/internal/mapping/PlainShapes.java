@@ -49,11 +49,7 @@ final class PlainShapes {
                     .filter(number -> number == number.intValue())
                     .map(Long::intValue)
                     .orElse(null));
-    private static final Shape DOUBLE = same(
-            "a finite number",
-            json -> json instanceof Number number && Double.isFinite(number.doubleValue())
-                    ? (Object) number.doubleValue()
-                    : null);
+    private static final Shape DOUBLE = same("a finite number that fits a double", PlainShapes::real);
 
     private static final Map<Class<?>, Shape> BY_TYPE = Map.ofEntries(
             Map.entry(boolean.class, BOOLEAN),
@@ -147,6 +143,21 @@ final class PlainShapes {
         return WholeNumber.of(
                         json instanceof String text && DIGITS.matcher(text).matches() ? new BigInteger(text) : json)
                 .orElse(null);
+    }
+
+    /** An integer must be the value of the double, or its shortest decimal, which JavaScript writes. */
+    private static @Nullable Object real(Object json) {
+        if (!(json instanceof Number number) || !Double.isFinite(number.doubleValue())) {
+            return null;
+        }
+        double value = number.doubleValue();
+        if (json instanceof Long || json instanceof BigInteger) {
+            BigDecimal given = new BigDecimal(json.toString());
+            if (given.compareTo(new BigDecimal(value)) != 0 && given.compareTo(BigDecimal.valueOf(value)) != 0) {
+                return null;
+            }
+        }
+        return value;
     }
 
     /** An unpaired surrogate has no form in UTF-8, so another member would read another text. */

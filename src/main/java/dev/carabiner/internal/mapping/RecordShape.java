@@ -6,11 +6,17 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A record, as an object with a field for each component. An empty {@code Optional} has no field. */
-record RecordShape(Constructor<?> constructor, List<Component> components) implements Shape {
-    record Component(Method accessor, Shape shape) {}
+record RecordShape(Constructor<?> constructor, List<Component> components, UnknownFields unknownFields)
+        implements Shape {
+    record Component(Method accessor, Shape shape) {
+        String name() {
+            return accessor.getName();
+        }
+    }
 
     @Override
     public Object write(@Nullable Object value, int depth) {
@@ -21,7 +27,7 @@ record RecordShape(Constructor<?> constructor, List<Component> components) imple
     JsonObject writeInto(JsonObject json, Object value, int depth) {
         int inside = Shape.inside(depth);
         for (Component component : components) {
-            String name = component.accessor().getName();
+            String name = component.name();
             try {
                 Object written = component.shape().write(component.accessor().invoke(value), inside);
                 if (written != null) {
@@ -38,11 +44,18 @@ record RecordShape(Constructor<?> constructor, List<Component> components) imple
 
     @Override
     public Object read(@Nullable Object json, int depth) {
-        JsonObject fields = Shape.as(JsonObject.class, json, "an object");
+        return readFrom(Shape.as(JsonObject.class, json, "an object"), Set.of(), depth);
+    }
+
+    /** @param taken the fields that the caller has read itself */
+    Object readFrom(JsonObject fields, Set<String> taken, int depth) {
         int inside = Shape.inside(depth);
+        if (unknownFields == UnknownFields.REFUSED) {
+            requireKnown(fields, taken);
+        }
         Object[] values = new Object[components.size()];
         for (int i = 0; i < values.length; i++) {
-            String name = components.get(i).accessor().getName();
+            String name = components.get(i).name();
             try {
                 values[i] = components.get(i).shape().read(fields.getValue(name), inside);
             } catch (Misfit misfit) {
@@ -53,6 +66,16 @@ record RecordShape(Constructor<?> constructor, List<Component> components) imple
             return constructor.newInstance(values);
         } catch (ReflectiveOperationException failure) {
             throw thrown(failure, "what " + constructor.getDeclaringClass().getSimpleName() + " accepts");
+        }
+    }
+
+    private void requireKnown(JsonObject fields, Set<String> taken) {
+        List<String> known = components.stream().map(Component::name).toList();
+        for (String name : fields.fieldNames()) {
+            if (!known.contains(name) && !taken.contains(name)) {
+                throw Misfit.unknown(known.isEmpty() ? "no fields" : "one of " + known)
+                        .inField(name);
+            }
         }
     }
 

@@ -2,6 +2,7 @@ package dev.carabiner.internal.mapping;
 
 import io.vertx.core.json.JsonObject;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,11 +25,12 @@ record SealedInterfaceShape(Map<String, RecordShape> cases) implements Shape {
 
     @Override
     public Object read(@Nullable Object json, int depth) {
-        Object name = Shape.as(JsonObject.class, json, "an object").getValue(TYPE);
+        JsonObject fields = Shape.as(JsonObject.class, json, "an object");
+        Object name = fields.getValue(TYPE);
         RecordShape shape = name instanceof String ? cases.get(name) : null;
         if (shape == null) {
             throw Misfit.of(name, "one of " + cases.keySet()).inField(TYPE);
         }
-        return shape.read(json, depth);
+        return shape.readFrom(fields, Set.of(TYPE), depth);
     }
 }

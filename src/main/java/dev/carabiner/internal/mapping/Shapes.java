@@ -23,10 +23,12 @@ final class Shapes {
             + " Optional, List, Set, Map with String keys, a record, or a sealed interface of records";
 
     private final Predicate<Class<?>> knownCases;
+    private final UnknownFields unknownFields;
     private final Map<Class<?>, RecordShape> records = new HashMap<>();
 
-    Shapes(Predicate<Class<?>> knownCases) {
+    Shapes(Predicate<Class<?>> knownCases, UnknownFields unknownFields) {
         this.knownCases = knownCases;
+        this.unknownFields = unknownFields;
     }
 
     /** @param where names the type for people, such as {@code Deposit.amount} */
@@ -73,7 +75,7 @@ final class Shapes {
         }
         // Register the shape before its components, because a record may contain its own type.
         List<RecordShape.Component> components = new ArrayList<>();
-        RecordShape shape = new RecordShape(opened(canonicalConstructor(type), type), components);
+        RecordShape shape = new RecordShape(opened(canonicalConstructor(type), type), components, unknownFields);
         records.put(type, shape);
         for (RecordComponent component : type.getRecordComponents()) {
             String where = type.getSimpleName() + "." + component.getName();

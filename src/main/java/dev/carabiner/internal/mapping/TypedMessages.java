@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
 import java.util.WeakHashMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -18,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param <R> the type of the replies
  */
 public final class TypedMessages<M, R> {
-    private static final Cache MESSAGES = new Cache("message");
-    private static final Cache REPLIES = new Cache("reply");
+    private static final Cache MESSAGES = new Cache(type -> JsonMapping.of("message", type));
+    private static final Cache REPLIES = new Cache(JsonMapping::ofReply);
 
     private final Class<M> messageType;
     private final JsonMapping<M> messages;
@@ -76,19 +77,19 @@ public final class TypedMessages<M, R> {
      * in use, because it keeps two class loaders alive: ours, and that of its type.
      */
     private static final class Cache {
-        private final String field;
+        private final Function<Class<?>, JsonMapping<?>> factory;
         private final Map<Class<?>, WeakReference<JsonMapping<?>>> byType =
                 Collections.synchronizedMap(new WeakHashMap<>());
 
-        Cache(String field) {
-            this.field = field;
+        Cache(Function<Class<?>, JsonMapping<?>> factory) {
+            this.factory = factory;
         }
 
         JsonMapping<?> get(Class<?> type) {
             WeakReference<JsonMapping<?>> known = byType.get(type);
             JsonMapping<?> mapping = known == null ? null : known.get();
             if (mapping == null) {
-                mapping = JsonMapping.of(field, type);
+                mapping = factory.apply(type);
                 byType.put(type, new WeakReference<>(mapping));
             }
             return mapping;

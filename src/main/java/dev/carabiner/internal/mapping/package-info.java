@@ -11,7 +11,8 @@
  * <ul>
  *   <li>The field {@code type} is only a key in a table. No class is loaded by a name from JSON.
  *   <li>Values are nested at most 64 levels deep, in both directions.
- *   <li>Unknown fields are ignored, and a missing one is an empty {@code Optional}.
+ *   <li>An unknown field is refused in a message, and ignored in a reply. A missing one is an empty
+ *       {@code Optional}.
  * </ul>
  */
 @NullMarked

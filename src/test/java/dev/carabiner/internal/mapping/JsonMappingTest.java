@@ -40,12 +40,13 @@ final class JsonMappingTest {
     }
 
     @Test
-    void anyValue_withUnknownFields_isReadWithoutThem() {
+    void reply_withUnknownFields_isReadWithoutThem() {
+        TypedMessages<SampleMessage, SampleMessage> forms = TypedMessages.of(SampleMessage.class, SampleMessage.class);
         LongStream.range(0, 500).forEach(seed -> {
             SampleMessage value = SampleMessage.any(new Random(seed), 2);
             JsonObject written = new JsonObject(Json.encode(MAPPING.write(value)));
 
-            assertThat(MAPPING.read(written.put("later", List.of(1))))
+            assertThat(forms.readReply(written.put("later", List.of(1))))
                     .as("seed %d", seed)
                     .isEqualTo(value);
         });
@@ -72,6 +73,9 @@ final class JsonMappingTest {
             {'type':'Batch','all':[{'type':'Ping'},null]}      | message.all[1]
             {'type':'Batch','all':[],'fees':{'a':'1e9999'}}    | message.fees.a
             {'type':'Batch','all':[],'fees':{'a':0.1}}         | message.fees.a
+            {'type':'Deposit','amount':1,'currency':'EUR'}     | message.currency
+            {'type':'Deposit','amuont':1}                      | message.amuont
+            {'type':'Batch','all':[{'type':'Ping','n':null}]}  | message.all[0].n
             {'type':'Plain','count':2147483648}                | message.count
             {'type':'Plain','count':1,'id':'1-1-1-1-1'}        | message.id
             """)
@@ -81,6 +85,35 @@ final class JsonMappingTest {
             assertThat(failure.details().getString("field")).isEqualTo(field);
             assertThat(failure).hasMessageStartingWith(field + ": ").hasMessageContaining("(expected: ");
         });
+    }
+
+    @Test
+    void caseOfASealedInterface_isNotTakenForAPlainRecord() {
+        assertThatThrownBy(() -> TypedMessages.of(SampleMessage.Deposit.class, Void.class)
+                        .read(json("{'type':'Withdrawal','amount':1}")))
+                .hasMessage("message.type: unknown field (expected: one of [amount, note])");
+    }
+
+    @Test
+    void double_refusesAnIntegerThatItWouldRound() {
+        JsonMapping<Double> doubles = JsonMapping.of("message", Double.class);
+
+        assertThat(doubles.read(json("1152921504606846976"))).isEqualTo(0x1p60);
+        assertThat(doubles.read(json("1152921504606847000")))
+                .as("as JavaScript writes it")
+                .isEqualTo(0x1p60);
+        for (String wrong : List.of("9007199254740993", "9223372036854775807", "100000000000000000001", "1e999")) {
+            assertThatThrownBy(() -> doubles.read(json(wrong))).hasMessageContaining("a finite number");
+        }
+    }
+
+    @Test
+    void keyOfAMap_withAnUnpairedSurrogate_isRefused() {
+        SampleMessage batch = new SampleMessage.Batch(List.of(), Map.of("\ud800", BigDecimal.ONE));
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> MAPPING.write(batch))
+                .withMessageStartingWith("message.fees: ");
     }
 
     @Test
