@@ -175,7 +175,8 @@ final class MemberLifecycle {
             var _ = closeMesh();
         });
         joinedCluster = Optional.of(new JoinedCluster(hazelcast, vertx, admission, stopped, ending));
-        registrationRepair = Optional.of(entries.keep(vertx, hazelcast, manager.getNodeId(), manager::getNodeInfo));
+        registrationRepair =
+                Optional.of(entries.keep(vertx, manager, () -> remote.ifPresent(RemoteCluster::compareSoon)));
         if (admission.hasMapSettings()) {
             mesh.notice(MapSettings.NOTICE, "");
         }
@@ -206,7 +207,7 @@ final class MemberLifecycle {
     private void serveFrom(RemoteCluster opened) {
         manager.locks().handIn(opened.newLockProvider());
         remote = Optional.of(opened);
-        joinedCluster.orElseThrow().onMerged(opened::onMerged);
+        joinedCluster.orElseThrow().onMerged(opened::compareSoon);
         stopped.future().onSuccess(stop -> opened.stop(stop.reason()));
     }
 

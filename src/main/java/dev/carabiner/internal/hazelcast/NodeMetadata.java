@@ -24,6 +24,13 @@ record NodeMetadata(HazelcastCluster manager) {
         return new NodeInfo(node.host(), node.port(), metadata);
     }
 
+    /** Returns only what Carabiner has added. The application's values may not survive their encoding. */
+    static JsonObject published(NodeInfo node) {
+        JsonObject metadata = of(node).copy();
+        metadata.fieldNames().removeIf(key -> !key.startsWith(PREFIX));
+        return metadata;
+    }
+
     private static JsonObject of(NodeInfo node) {
         return Optional.ofNullable(node.metadata()).orElseGet(JsonObject::new);
     }

@@ -22,8 +22,11 @@ import java.util.function.Supplier;
  * out after it is back among them. Vert.x rewrites its own entries when a member goes, and never
  * after that. So until the next member goes, no member could send to this one, or answer it.
  *
+ * <p>That rewrite can also undo what this member has just published in its {@link NodeMetadata}:
+ * Vert.x reads the value first, and writes it after it has cleaned up.
+ *
  * <p>This class therefore checks every two seconds, going through all entries in turn, and restores
- * the missing ones. A check blocks, on a worker; there is only one at a time.
+ * the missing and outdated ones. A check blocks, on a worker; there is only one at a time.
  */
 final class RegistrationRepair implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(RegistrationRepair.class.getName());
@@ -42,6 +45,7 @@ final class RegistrationRepair implements AutoCloseable {
     private final HazelcastInstance hazelcast;
     private final String nodeId;
     private final Supplier<NodeInfo> node;
+    private final Runnable nodeRestored;
     private final Set<Consumer> consumers;
     private final long timer;
     private volatile boolean closed;
@@ -50,12 +54,12 @@ final class RegistrationRepair implements AutoCloseable {
     private volatile boolean checking;
     private Iterator<Consumer> next;
 
-    private RegistrationRepair(
-            Vertx vertx, HazelcastInstance hazelcast, String nodeId, Supplier<NodeInfo> node, Set<Consumer> consumers) {
+    private RegistrationRepair(Vertx vertx, HazelcastCluster manager, Runnable nodeRestored, Set<Consumer> consumers) {
         this.vertx = vertx;
-        this.hazelcast = hazelcast;
-        this.nodeId = nodeId;
-        this.node = node;
+        this.hazelcast = manager.getHazelcastInstance();
+        this.nodeId = manager.getNodeId();
+        this.node = manager::getNodeInfo;
+        this.nodeRestored = nodeRestored;
         this.consumers = consumers;
         this.next = consumers.iterator();
         this.timer = Contexts.setPeriodic(Contexts.create(vertx), CHECK_INTERVAL_MILLIS, tick -> tick());
@@ -83,9 +87,14 @@ final class RegistrationRepair implements AutoCloseable {
             consumers.remove(new Consumer(address, registration));
         }
 
-        /** Starts the checks, which go on until the result is closed. */
-        RegistrationRepair keep(Vertx vertx, HazelcastInstance hazelcast, String nodeId, Supplier<NodeInfo> node) {
-            return new RegistrationRepair(vertx, hazelcast, nodeId, node, consumers);
+        /**
+         * Starts the checks, which go on until the result is closed.
+         *
+         * @param nodeRestored runs on a worker, after a time in which others could not read what this member
+         *     has published
+         */
+        RegistrationRepair keep(Vertx vertx, HazelcastCluster manager, Runnable nodeRestored) {
+            return new RegistrationRepair(vertx, manager, nodeRestored, consumers);
         }
     }
 
@@ -122,13 +131,17 @@ final class RegistrationRepair implements AutoCloseable {
     }
 
     private int restoreNode() {
-        NodeInfo known = node.get();
         Map<String, HazelcastNodeInfo> nodes = hazelcast.getMap(NODES);
-        if (closed || known == null || nodes.containsKey(nodeId)) {
+        HazelcastNodeInfo stored = nodes.get(nodeId);
+        NodeInfo known = node.get(); // Read last, so that it is never older than the entry.
+        if (closed
+                || known == null
+                || (stored != null && NodeMetadata.published(stored.unwrap()).equals(NodeMetadata.published(known)))) {
             return 0;
         }
         nodes.put(nodeId, new HazelcastNodeInfo(known));
-        return 1;
+        nodeRestored.run();
+        return stored == null ? 1 : 0; // An outdated entry needs no warning: its update may be on the way.
     }
 
     private int restoreConsumers() {

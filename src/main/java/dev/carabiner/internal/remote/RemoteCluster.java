@@ -150,7 +150,7 @@ public final class RemoteCluster {
     }
 
     /** See {@link ClusterChoice#compareSoon}. */
-    public void onMerged() {
+    public void compareSoon() {
         Contexts.run(context, choice::compareSoon, () -> {});
     }
 

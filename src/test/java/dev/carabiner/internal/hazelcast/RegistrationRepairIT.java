@@ -8,9 +8,11 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.multimap.MultiMap;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.cluster.TestCluster.Node;
+import dev.carabiner.internal.protocol.ClusterIdentity;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.MessageConsumer;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -55,6 +57,24 @@ class RegistrationRepairIT {
         awaitUntil("its consumer", () -> answers(other));
         await(consumer.unregister());
         assertThat(consumers.get("here")).isEmpty();
+    }
+
+    /** Vert.x writes its entry again when a member goes, with a value that it may have read long before. */
+    @Test
+    void choice_overwrittenByAnOlderOne_isThereAgain() {
+        HazelcastCluster pod = cluster.node(0).manager();
+        PublishedChoices own = new PublishedChoices(new NodeMetadata(pod));
+        PublishedChoices other =
+                new PublishedChoices(new NodeMetadata(cluster.node(1).manager()));
+        ClusterIdentity restarted = new ClusterIdentity("east", Optional.of("2"));
+        Map<String, Object> nodes = pod.getHazelcastInstance().getMap("__vertx.nodeInfo");
+        await(own.publish(new ClusterIdentity("east", Optional.of("1"))));
+        Object older = nodes.get(pod.getNodeId());
+        await(own.publish(restarted));
+
+        nodes.put(pod.getNodeId(), older);
+
+        awaitUntil("the new id", () -> await(other.readOthers()).choices().containsValue(restarted));
     }
 
     @Test
