@@ -100,28 +100,28 @@ public final class ClusterChoice {
         }
         timers.after(TICK_INTERVAL, () -> watch(hasMember));
         withoutMember = hasMember.getAsBoolean() ? Duration.ZERO : withoutMember.plus(TICK_INTERVAL);
-        if (isLongWithoutMember() && !idWithdrawn && chosen.isPresent() && claiming.isComplete()) {
+        if (withoutMember.compareTo(ID_TIMEOUT) > 0 && !idWithdrawn && chosen.isPresent() && claiming.isComplete()) {
             withdrawId(chosen.get());
         }
         compareIfDue();
     }
 
-    private boolean isLongWithoutMember() {
-        return withoutMember.compareTo(ID_TIMEOUT) > 0;
-    }
-
     /**
-     * Waits until Hazelcast answers. If that is stuck too, as after the loss of a host, this process keeps its
-     * id meanwhile, and so can return to its cluster at once.
+     * Without its id, this process needs Hazelcast to return to its cluster. Hazelcast may be stuck too, as
+     * after the loss of a host, and only for some entries. So this first reads and writes all that a claim
+     * does, changing nothing, and keeps the id unless that ends before the next tick.
      */
     private void withdrawId(ClusterIdentity own) {
-        claiming = board.readOthers().compose(answered -> {
-            idWithdrawn = isLongWithoutMember();
-            return idWithdrawn ? claim(own.withoutId()) : Future.succeededFuture();
-        });
+        Duration atThisTick = withoutMember;
+        claiming = board.readOthers()
+                .compose(answered -> conflict.isPresent() || closed ? Future.succeededFuture() : board.publish(own))
+                .compose(written -> {
+                    idWithdrawn = withoutMember.equals(atThisTick);
+                    return idWithdrawn ? claim(own.withoutId()) : Future.succeededFuture();
+                });
     }
 
-    /** Compares again, as after this process has joined the other side of a split of Hazelcast. */
+    /** Compares again, because others may have missed this choice: in a split, or while its entry was wrong. */
     void compareSoon() {
         comparisonDue = true;
         compareIfDue();

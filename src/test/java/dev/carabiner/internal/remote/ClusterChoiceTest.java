@@ -13,7 +13,10 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ClusterChoiceTest {
     private static final ClusterIdentity EAST = new ClusterIdentity("east", Optional.of("1"));
@@ -27,6 +30,7 @@ final class ClusterChoiceTest {
     private final Set<String> withoutEntry = new HashSet<>();
 
     private Future<Void> hazelcastAnswers = Future.succeededFuture();
+    private Supplier<Future<Void>> hazelcastWrites = Future::succeededFuture;
 
     /** Each step takes effect after a random delay. */
     private ClusterChoice process(String name) {
@@ -34,7 +38,8 @@ final class ClusterChoiceTest {
                 new ClusterChoice.Board() {
                     @Override
                     public Future<Void> publish(ClusterIdentity cluster) {
-                        return later().onSuccess(now -> published.put(name, cluster));
+                        return later().compose(now -> hazelcastWrites.get())
+                                .onSuccess(now -> published.put(name, cluster));
                     }
 
                     @Override
@@ -147,6 +152,22 @@ final class ClusterChoiceTest {
         withoutMember.clear();
         expelled.complete();
         time.passMillis(5_000);
+        assertThat(published).containsEntry("one", EAST);
+    }
+
+    /** A paused pod holds up writes until it is expelled if it owns the entry, and for 5 s if it has the backup. */
+    @ParameterizedTest
+    @ValueSource(ints = {60, 5})
+    void process_afterALongOutage_returnsToItsClusterWhileOnlyWritesAreStuck(int seconds) {
+        ClusterChoice process = using("one", EAST);
+        hazelcastWrites = () -> Future.future(written -> time.after(Duration.ofSeconds(seconds), written::complete));
+        withoutMember.add("one");
+        time.passMillis(18_000);
+
+        assertThat(process.choose(EAST).succeeded()).isTrue();
+
+        withoutMember.clear();
+        time.passMillis(65_000);
         assertThat(published).containsEntry("one", EAST);
     }
 
