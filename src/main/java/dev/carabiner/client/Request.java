@@ -228,6 +228,10 @@ final class Request {
                 && !isOverAt(nowNanos + time.plus(SILENCE_TIMEOUT).toNanos()));
     }
 
+    boolean isRetried() {
+        return retried;
+    }
+
     boolean isSent() {
         return sentNanos.isPresent();
     }

@@ -1,6 +1,7 @@
 package dev.carabiner.client;
 
 import dev.carabiner.ErrorCode;
+import dev.carabiner.internal.holder.lease.ServiceErrors;
 import dev.carabiner.internal.ports.Ticker;
 import dev.carabiner.internal.protocol.EntityArgs;
 import dev.carabiner.internal.protocol.LockFailures;
@@ -61,6 +62,9 @@ final class Responses implements ServerMessage.Cases<Boolean> {
         Optional<Request> refused =
                 message.id().flatMap(id -> calls.removeRefused(id, message.failure(), ticker.nanoTime()));
         refused.ifPresent(call -> call.refuse(message.failure()));
+        refused.filter(call -> call.isRetried() || !ServiceErrors.hadNoEffect(message.failure()))
+                .flatMap(Request::cancelArgs)
+                .ifPresent(abandoned::cancel);
         if (message.failure().code() == ErrorCode.INTERNAL) {
             // A member that is cut off responds so to a change, and must not seem healthy for it.
             return refused.filter(Request::changesCounter).isPresent();

@@ -1,6 +1,7 @@
 package dev.carabiner.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
@@ -14,10 +15,34 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Tests {@code call("lock.acquire")} at a member that keeps its socket open, and serves nothing. */
+/** Tests {@code call("lock.acquire")} at a member that keeps its socket open, and leaves the outcome unknown. */
 @ExtendWith(VertxExtension.class)
 final class DirectAcquireIT {
+    @ParameterizedTest
+    @CsvSource({"unavailable, 1", "internal, 1", "held, 0"})
+    void acquire_thatIsRefused_isCancelledIfItMayHaveBeenGranted(String code, int cancels, Vertx vertx) {
+        FakeMember member = new FakeMember(vertx);
+        member.answer((socket, request) -> {
+            if (request.getString("op").equals("lock.acquire")) {
+                FakeMember.fail(socket, request, code);
+            } else {
+                FakeMember.succeed(socket, request, new JsonObject());
+            }
+        });
+        CarabinerClient client = TestCluster.await(CarabinerClient.connect(vertx, member.url()));
+
+        assertThatThrownBy(() -> TestCluster.await(client.call("lock.acquire", JsonObject.of("lock", "a"))))
+                .hasMessageContaining("said");
+
+        var _ = TestCluster.await(client.call("lock.get", JsonObject.of("lock", "a"))); // Is sent after a cancel.
+        assertThat(member.asked("lock.cancel"))
+                .isEqualTo(member.asked("lock.acquire").subList(0, cancels));
+        TestCluster.await(client.close());
+    }
+
     @Test
     void acquire_thatIsNotServed_failsInTime_andIsUndoneUnlessItsCallerKnowsTheLeaseId(Vertx vertx) {
         FakeMember member = new FakeMember(vertx);
@@ -26,13 +51,12 @@ final class DirectAcquireIT {
                 FakeMember.fail(socket, request, "internal");
             }
         });
-        ReconnectingSocket link = new ReconnectingSocket(vertx, ClientOptions.of(member.url()), () -> 0L);
-        TestCluster.await(link.open());
+        CarabinerClient client = TestCluster.await(CarabinerClient.connect(vertx, member.url()));
 
         try (Standstill standstill = Standstill.watched()) {
             long calledNanos = System.nanoTime();
-            Future<JsonObject> named = link.call("lock.acquire", JsonObject.of("lock", "a", "leaseId", "mine"));
-            Future<JsonObject> nameless = link.call("lock.acquire", JsonObject.of("lock", "b"));
+            Future<JsonObject> named = client.call("lock.acquire", JsonObject.of("lock", "a", "leaseId", "mine"));
+            Future<JsonObject> nameless = client.call("lock.acquire", JsonObject.of("lock", "b"));
             TestCluster.awaitUntil("both failures", () -> named.failed() && nameless.failed());
 
             // Wider than the bound, which CallsTest checks, and narrower than the 10 s of other calls.
@@ -57,7 +81,7 @@ final class DirectAcquireIT {
                                     request.getJsonObject("args").copy().put("token", 7))));
             return !member.asked("lock.release").isEmpty();
         });
-        TestCluster.await(link.close());
+        TestCluster.await(client.close());
 
         JsonObject lease = member.asked("lock.acquire").get(1);
         assertThat(member.asked("lock.cancel")).containsOnly(lease);

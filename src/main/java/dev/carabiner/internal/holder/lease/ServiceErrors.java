@@ -34,7 +34,7 @@ public final class ServiceErrors {
     }
 
     /** Whether the service has refused a request for certain, so that it changed nothing. */
-    static boolean hadNoEffect(Throwable failure) {
+    public static boolean hadNoEffect(Throwable failure) {
         return failure instanceof OperationFailure refused
                 && !isRetried(refused)
                 && (code(refused) != ErrorCode.UNAVAILABLE || LockFailures.isFormatTooOld(refused));
