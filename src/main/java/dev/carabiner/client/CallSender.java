@@ -31,7 +31,6 @@ final class CallSender {
     private final Connection connection;
     private final Link link;
     private final OwnerMove move;
-    private final AbandonedAcquires abandoned;
 
     /** What the sender must know of the link as a whole. */
     interface Link {
@@ -51,15 +50,10 @@ final class CallSender {
         this.connection = connection;
         this.link = link;
         this.move = new OwnerMove(loop, connection, calls, this::sendBacklog);
-        this.abandoned = new AbandonedAcquires(ticker, loop.timers(), this::addUnbounded);
     }
 
     OwnerMove move() {
         return move;
-    }
-
-    AbandonedAcquires abandoned() {
-        return abandoned;
     }
 
     /** Takes a call of the user or the holder. It fails if too many are pending. */
@@ -177,20 +171,17 @@ final class CallSender {
         // Sent later, they would have effects that nobody wants any more.
         link.outage()
                 .ifPresent(outage -> calls.removeWaitsOverAt(outage, nowNanos).forEach(this::giveUp));
-        calls.removeUnservedAt(nowNanos).forEach(this::giveUp);
         calls.resumeAt(nowNanos);
         sendBacklog(); // Messages may have waited for one that was given up.
     }
 
     private void giveUp(Request call) {
         call.fail(LockFailures.unavailable(link.noResponse()));
-        call.cancelArgs().ifPresent(abandoned::cancel);
     }
 
     /** Fails all pending calls. */
     void close(OperationFailure failure) {
         move.endSearch();
-        abandoned.close();
         calls.removeIf(call -> true).forEach(call -> call.fail(failure));
     }
 }

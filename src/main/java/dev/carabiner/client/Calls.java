@@ -22,9 +22,6 @@ import java.util.function.Predicate;
 
 /** The pending calls, oldest first. Pure; owned by the context of the link. */
 final class Calls {
-    /** It is checked only at each tick, which is half a tick late on average. */
-    static final Duration UNSERVED_TIMEOUT = ServedRequests.TIMEOUT.minusMillis(100);
-
     private final int limit;
     private final int waitLimit;
     private final Map<Long, Request> pending = new LinkedHashMap<>();
@@ -230,19 +227,6 @@ final class Calls {
         List<Long> over = byWaitEnd.entrySet().stream()
                 .takeWhile(call -> nowNanos - outage.giveUpNanos(call.getKey().nanos()) >= 0)
                 .filter(call -> call.getValue().mayWait())
-                .map(call -> call.getKey().id())
-                .toList();
-        return over.stream().flatMap(id -> remove(id).stream()).toList();
-    }
-
-    /** Removes and returns the user's own acquires that have outlasted {@link #UNSERVED_TIMEOUT}. */
-    List<Request> removeUnservedAt(long nowNanos) {
-        if (nowNanos - servedNanos.orElse(nowNanos) <= UNSERVED_TIMEOUT.toNanos()) {
-            return List.of();
-        }
-        List<Long> over = byWaitEnd.entrySet().stream()
-                .takeWhile(call -> call.getValue().isLateAt(nowNanos, UNSERVED_TIMEOUT))
-                .filter(call -> call.getValue().acquiresDirectly())
                 .map(call -> call.getKey().id())
                 .toList();
         return over.stream().flatMap(id -> remove(id).stream()).toList();

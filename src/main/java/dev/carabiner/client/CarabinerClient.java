@@ -10,6 +10,7 @@ import dev.carabiner.Registration;
 import dev.carabiner.TypedEntities;
 import dev.carabiner.internal.holder.DefaultHolder;
 import dev.carabiner.internal.holder.HolderLocks;
+import dev.carabiner.internal.holder.lease.HolderContext;
 import dev.carabiner.internal.holder.lease.JsonLink;
 import dev.carabiner.internal.holder.lease.OwnContext;
 import dev.carabiner.internal.protocol.Op;
@@ -75,12 +76,14 @@ public final class CarabinerClient {
 
     private final ReconnectingSocket link;
     private final HolderLocks locks;
+    private final HolderContext context;
     private final HealthCheck health;
     private final AtomicBoolean closing = new AtomicBoolean();
     private final Promise<Void> closed = Promise.promise();
 
-    private CarabinerClient(ReconnectingSocket link, HolderLocks locks) {
+    private CarabinerClient(ReconnectingSocket link, HolderContext context, HolderLocks locks) {
         this.link = link;
+        this.context = context;
         this.locks = locks;
         this.health = new HealthCheck(link);
         link.moveOnlyIf(locks::renewsAll);
@@ -130,6 +133,7 @@ public final class CarabinerClient {
         OwnContext context = new OwnContext(vertx, link.context(), owner);
         CarabinerClient client = new CarabinerClient(
                 link,
+                context,
                 new HolderLocks(
                         context, json, options.holder().isEmpty() ? DefaultHolder.ofClient() : options.holder()));
         loop.embedder().ifPresent(embedder -> embedder.takeLink(context, json));
@@ -248,6 +252,7 @@ public final class CarabinerClient {
     public Future<JsonObject> call(String op, JsonObject args) {
         if (Op.LOCK_ACQUIRE.label().equals(op)) {
             link.moveOnlyIf(() -> false);
+            return DirectAcquire.call(link, context, locks.overdue(), args);
         }
         return link.call(op, args);
     }

@@ -85,7 +85,7 @@ final class ReconnectingSocket implements CallSender.Link {
                 vertx,
                 (op, args, outcome) -> sender.addUnbounded(new Request(op, args, ticker.nanoTime(), outcome)),
                 listeners::dispatch);
-        this.responses = new Responses(ticker, calls, connection, sender.abandoned(), (event, data) -> {
+        this.responses = new Responses(ticker, calls, connection, (event, data) -> {
             watcher.onEvent(event, data);
             listeners.dispatch(event, data);
         });
@@ -192,12 +192,13 @@ final class ReconnectingSocket implements CallSender.Link {
         long now = ticker.nanoTime();
         return response.completedBy(context, () -> {
             Request.Outcome outcome = watcher.following(op, own, polling, new CallerOutcome(response));
-            Request request = new Request(op, own, now, outcome);
-            if (polling == Watcher.Polling.BY_WATCHER) {
-                request.markDirect(); // Only the holder polls by itself.
-            }
-            sender.add(request);
+            send(new Request(op, own, now, outcome));
         });
+    }
+
+    /** Takes a call on the context of the link. */
+    void send(Request request) {
+        sender.add(request);
     }
 
     private record CallerOutcome(CallerPromise<JsonObject> caller) implements Request.Outcome {

@@ -21,7 +21,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -58,7 +57,6 @@ final class Request {
 
     private final String op;
     private final JsonObject args;
-    private final boolean hasCallersLeaseId;
     private final long calledNanos;
     private final long waitMillis;
     private final long afterMillis;
@@ -67,7 +65,6 @@ final class Request {
     // Owned by the context of the link.
     private Optional<Long> sentNanos = Optional.empty();
     private boolean retried;
-    private boolean direct;
     private int length;
 
     /** Receives the outcome of a call, once. */
@@ -88,16 +85,10 @@ final class Request {
         this.calledNanos = nowNanos;
         this.outcome = outcome;
         this.args = args;
-        boolean acquires = op.equals(Op.LOCK_ACQUIRE.label());
-        // Without a lease id, a retry would create another lease.
-        this.hasCallersLeaseId = !acquires || args.getValue("leaseId") != null;
-        if (!hasCallersLeaseId) {
-            args.put("leaseId", UUID.randomUUID().toString());
-        }
         if (isForEntity() && args.getValue(WAIT) == null) {
             args.put(WAIT, EntityArgs.DEFAULT_WAIT.toMillis());
         }
-        this.waitMillis = acquires || isForEntity() ? millisOf(args, WAIT) : 0;
+        this.waitMillis = acquires() || isForEntity() ? millisOf(args, WAIT) : 0;
         this.afterMillis = op.equals(Op.LOCK_RELEASE.label()) ? millisOf(args, AFTER) : 0;
     }
 
@@ -112,15 +103,6 @@ final class Request {
 
     boolean acquires() {
         return op.equals(Op.LOCK_ACQUIRE.label());
-    }
-
-    /** Records that this is the user's own call. The holder limits the time of its calls by itself. */
-    void markDirect() {
-        direct = true;
-    }
-
-    boolean acquiresDirectly() {
-        return direct && acquires();
     }
 
     boolean isForEntity() {
@@ -226,10 +208,6 @@ final class Request {
                 refusal.code() == ErrorCode.UNAVAILABLE ? Optional.of(Duration.ZERO) : LockFailures.retryAfter(refusal);
         return pause.filter(time -> isForCounter()
                 && !isOverAt(nowNanos + time.plus(SILENCE_TIMEOUT).toNanos()));
-    }
-
-    boolean isRetried() {
-        return retried;
     }
 
     boolean isSent() {
@@ -357,19 +335,6 @@ final class Request {
                                 String.valueOf(failure.getMessage()),
                                 failure.details().copy().put(LockLink.REPEATED, true))
                         : failure);
-    }
-
-    /**
-     * The arguments of the {@code lock.cancel} that undoes this call, if the caller cannot do so.
-     * If the client chose the lease id, the caller does not know it, and a lease granted under it
-     * would last until the end of its time to live. A caller that has chosen the id may retry under it,
-     * or hold that lease already, so only the caller can cancel it.
-     */
-    Optional<JsonObject> cancelArgs() {
-        if (hasCallersLeaseId || !isSent() || !(args.getValue("lock") instanceof String lock)) {
-            return Optional.empty();
-        }
-        return Optional.of(new JsonObject().put("lock", lock).put("leaseId", args.getString("leaseId")));
     }
 
     /**

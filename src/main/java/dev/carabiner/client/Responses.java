@@ -1,7 +1,6 @@
 package dev.carabiner.client;
 
 import dev.carabiner.ErrorCode;
-import dev.carabiner.internal.holder.lease.ServiceErrors;
 import dev.carabiner.internal.ports.Ticker;
 import dev.carabiner.internal.protocol.EntityArgs;
 import dev.carabiner.internal.protocol.LockFailures;
@@ -18,19 +17,12 @@ final class Responses implements ServerMessage.Cases<Boolean> {
     private final Ticker ticker;
     private final Calls calls;
     private final Connection connection;
-    private final AbandonedAcquires abandoned;
     private final BiConsumer<String, JsonObject> events;
 
-    Responses(
-            Ticker ticker,
-            Calls calls,
-            Connection connection,
-            AbandonedAcquires abandoned,
-            BiConsumer<String, JsonObject> events) {
+    Responses(Ticker ticker, Calls calls, Connection connection, BiConsumer<String, JsonObject> events) {
         this.ticker = ticker;
         this.calls = calls;
         this.connection = connection;
-        this.abandoned = abandoned;
         this.events = events;
     }
 
@@ -44,16 +36,12 @@ final class Responses implements ServerMessage.Cases<Boolean> {
 
     /** A holder counts from its call, so it does not matter which member has renewed the lease. */
     void onLateResult(ServerMessage.Result message) {
-        calls.removeRenewal(message.id(), ticker.nanoTime())
-                .ifPresentOrElse(
-                        call -> call.succeed(message.result()), () -> abandoned.onLateResult(message.result()));
+        calls.removeRenewal(message.id(), ticker.nanoTime()).ifPresent(call -> call.succeed(message.result()));
     }
 
     @Override
     public Boolean result(ServerMessage.Result message) {
-        calls.removeServed(message.id(), ticker.nanoTime())
-                .ifPresentOrElse(
-                        call -> call.succeed(message.result()), () -> abandoned.onLateResult(message.result()));
+        calls.removeServed(message.id(), ticker.nanoTime()).ifPresent(call -> call.succeed(message.result()));
         return false;
     }
 
@@ -62,9 +50,6 @@ final class Responses implements ServerMessage.Cases<Boolean> {
         Optional<Request> refused =
                 message.id().flatMap(id -> calls.removeRefused(id, message.failure(), ticker.nanoTime()));
         refused.ifPresent(call -> call.refuse(message.failure()));
-        refused.filter(call -> call.isRetried() || !ServiceErrors.hadNoEffect(message.failure()))
-                .flatMap(Request::cancelArgs)
-                .ifPresent(abandoned::cancel);
         if (message.failure().code() == ErrorCode.INTERNAL) {
             // A member that is cut off responds so to a change, and must not seem healthy for it.
             return refused.filter(Request::changesCounter).isPresent();

@@ -192,32 +192,6 @@ final class CallsTest {
         assertThat(open.removeWaitsOverAt(outage, 3_000_000_000L)).containsExactly(tried);
     }
 
-    private Request addDirect(String op, int waitMillis) {
-        Request direct = new Request(op, JsonObject.of("wait", waitMillis), 0, new IgnoredOutcome());
-        direct.markDirect();
-        assertThat(calls.add(direct)).isPositive();
-        return direct;
-    }
-
-    private List<Request> removeUnservedAt(long millis) {
-        return calls.removeUnservedAt(TimeUnit.MILLISECONDS.toNanos(millis));
-    }
-
-    @Test
-    void removeUnservedAt_takesOnlyDirectAcquires_countedFromTheWaitOrTheFirstConnection() {
-        Request tried = addDirect("lock.acquire", 0);
-        Request waiting = addDirect("lock.acquire", 3_000);
-        var _ = addDirect("lock.release", 0);
-        fill("lock.acquire", 1);
-        assertThat(removeUnservedAt(5_000)).isEmpty();
-
-        calls.onFirstConnection(TimeUnit.SECONDS.toNanos(1));
-
-        assertThat(removeUnservedAt(5_700)).isEmpty();
-        assertThat(removeUnservedAt(5_701)).containsExactly(tried);
-        assertThat(removeUnservedAt(7_701)).containsExactly(waiting);
-    }
-
     @ParameterizedTest
     @CsvSource({
         "lock.renew, , true",
@@ -229,10 +203,8 @@ final class CallsTest {
         "lock.acquire, UNAVAILABLE, false",
         "entity.request, TIMEOUT, false"
     })
-    void removeUnservedAt_sparesAnAcquire_whileOtherLockRequestsAreServed(
-            String op, @Nullable ErrorCode error, boolean spared) {
+    void servedNanos_countsOnlyLockRequestsThatAreServed(String op, @Nullable ErrorCode error, boolean served) {
         calls.onFirstConnection(0);
-        var _ = addDirect("lock.acquire", 0);
         long other = calls.add(request(op));
         long nowNanos = TimeUnit.SECONDS.toNanos(1);
 
@@ -242,6 +214,6 @@ final class CallsTest {
                                 : calls.removeRefused(other, new OperationFailure(error, "said"), nowNanos))
                 .isPresent();
 
-        assertThat(removeUnservedAt(5_000)).hasSize(spared ? 0 : 1);
+        assertThat(calls.servedNanos()).hasValue(served ? nowNanos : 0);
     }
 }

@@ -34,7 +34,8 @@ final class DirectAcquireIT {
         });
         CarabinerClient client = TestCluster.await(CarabinerClient.connect(vertx, member.url()));
 
-        assertThatThrownBy(() -> TestCluster.await(client.call("lock.acquire", JsonObject.of("lock", "a"))))
+        assertThatThrownBy(() ->
+                        TestCluster.await(client.call("lock.acquire", JsonObject.of("lock", "a", "leaseId", null))))
                 .hasMessageContaining("said");
 
         var _ = TestCluster.await(client.call("lock.get", JsonObject.of("lock", "a"))); // Is sent after a cancel.
@@ -59,7 +60,7 @@ final class DirectAcquireIT {
             Future<JsonObject> nameless = client.call("lock.acquire", JsonObject.of("lock", "b"));
             TestCluster.awaitUntil("both failures", () -> named.failed() && nameless.failed());
 
-            // Wider than the bound, which CallsTest checks, and narrower than the 10 s of other calls.
+            // Wider than the bound, and narrower than the 10 s of other calls.
             assertThat(Duration.ofNanos(System.nanoTime() - calledNanos).minus(standstill.total()))
                     .isLessThan(Duration.ofSeconds(8));
             assertThat(List.of(named.cause(), nameless.cause()))
@@ -84,6 +85,9 @@ final class DirectAcquireIT {
         TestCluster.await(client.close());
 
         JsonObject lease = member.asked("lock.acquire").get(1);
+        assertThat(member.asked("lock.acquire"))
+                .as("the same lease ids on each socket")
+                .containsOnly(JsonObject.of("lock", "a", "leaseId", "mine"), lease);
         assertThat(member.asked("lock.cancel")).containsOnly(lease);
         assertThat(member.asked("lock.release")).containsOnly(lease.copy().put("token", 7));
     }

@@ -341,30 +341,12 @@ final class ReconnectingSocketIT {
     }
 
     @Test
-    void member_thatOwesAnAnswer_isLeftForAnother_andACallWithoutAnAnswerEnds() {
+    void member_thatOwesAnAnswer_isLeftForAnother() {
         ReconnectingSocket link = openedToBoth();
-        second.answer((socket, request) -> {
-            if (!request.getString("op").equals("lock.acquire")) {
-                FakeMember.succeed(socket, request, request.getJsonObject("args"));
-            }
-        });
-        first.answer((socket, request) -> {
-            if (request.getString("op").equals("lock.cancel")) {
-                FakeMember.succeed(socket, request, request.getJsonObject("args"));
-            }
-        });
-        Future<JsonObject> nameless = link.call("lock.acquire", lock());
-        Future<JsonObject> renewal = link.call("lock.renew", lease());
+        second.echo();
 
-        assertThat(TestCluster.await(renewal)).isEqualTo(lease());
-        assertThat(failure(nameless).code()).isEqualTo(ErrorCode.UNAVAILABLE);
-        String leaseId = first.asked("lock.acquire").get(0).getString("leaseId");
-        assertThat(second.asked("lock.acquire").get(0).getString("leaseId")).isEqualTo(leaseId);
-        JsonObject cancelled = lock().put("leaseId", leaseId);
-        TestCluster.awaitUntil(
-                "what its caller cannot name is cancelled",
-                () -> first.asked("lock.cancel").contains(cancelled)
-                        || second.asked("lock.cancel").contains(cancelled));
+        assertThat(TestCluster.await(link.call("lock.renew", lease()))).isEqualTo(lease());
+        assertThat(first.asked("lock.renew")).hasSize(1);
     }
 
     @Test

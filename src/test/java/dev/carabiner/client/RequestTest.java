@@ -80,26 +80,8 @@ final class RequestTest {
     }
 
     @Test
-    void message_withNullForTheLeaseId_getsOne() {
-        Request request = request("lock.acquire", lock().putNull("leaseId"));
-
-        assertThat(args(request.message(1, at(0), 0)).getString("leaseId")).isNotBlank();
-    }
-
-    @Test
     void message_ofATry_neverWaits() {
         assertThat(args(acquire(0).message(1, at(500), 0)).getInteger("wait")).isZero();
-    }
-
-    @Test
-    void message_withoutLeaseId_hasAlwaysTheSameOne() {
-        Request request = request("lock.acquire", lock());
-        String first = args(request.message(1, at(0), 0)).getString("leaseId");
-
-        assertThat(first).isNotBlank();
-        assertThat(args(request.message(1, at(10), 0)).getString("leaseId")).isEqualTo(first);
-        assertThat(args(request("lock.acquire", lock()).message(1, at(0), 0)).getString("leaseId"))
-                .isNotEqualTo(first);
     }
 
     @Test
@@ -150,19 +132,6 @@ final class RequestTest {
         request.succeed(new JsonObject().put("waited", 30));
 
         assertThat(results).containsExactly(new JsonObject().put("waited", 2_030));
-    }
-
-    @Test
-    void undoing_isForThoseWhoDoNotKnowTheirLeaseId() {
-        Request nameless = request("lock.acquire", lock());
-        assertThat(nameless.cancelArgs()).as("never sent").isEmpty();
-        nameless.sent(at(0));
-
-        assertThat(nameless.cancelArgs().orElseThrow().getString("leaseId"))
-                .isEqualTo(args(nameless.message(1, at(0), 0)).getString("leaseId"));
-        Request named = acquire(0);
-        named.sent(at(0));
-        assertThat(named.cancelArgs()).isEmpty();
     }
 
     @Test

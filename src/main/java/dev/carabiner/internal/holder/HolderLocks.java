@@ -23,6 +23,7 @@ import dev.carabiner.internal.holder.lease.HolderContext.CallingVerticle;
 import dev.carabiner.internal.holder.lease.HolderFlow;
 import dev.carabiner.internal.holder.lease.HolderLease;
 import dev.carabiner.internal.holder.lease.LockLink;
+import dev.carabiner.internal.holder.lease.OverdueAcquires;
 import dev.carabiner.internal.holder.lease.ServiceErrors;
 import dev.carabiner.internal.holder.recipes.Deployer;
 import dev.carabiner.internal.holder.recipes.HolderElection;
@@ -367,6 +368,11 @@ public final class HolderLocks implements Locks, ScopedLocks {
         List<SingletonVerticle> all = List.copyOf(singletons);
         all.forEach(SingletonVerticle::closeHere);
         return Future.join(all.stream().map(end).toList()).mapEmpty();
+    }
+
+    /** The deadlines of this holder's acquires, for those that are sent past it. */
+    public OverdueAcquires overdue() {
+        return flow.overdue();
     }
 
     /** Whether this thread runs work under a lease, or a handler of partitions. {@link #close} waits for such work. */

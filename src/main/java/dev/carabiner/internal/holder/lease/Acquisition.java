@@ -33,7 +33,7 @@ import java.util.function.Consumer;
  * {@link #caller}. {@link #settled} completes last, when nothing can remain at the service.
  */
 @SuppressWarnings("NullAway.Init") // Fields are set in begin, before which nothing is sent.
-public final class Acquisition implements LockRequest {
+public final class Acquisition implements LockRequest, OverdueAcquires.Acquire {
     /** How long the holder retries even if the wait is shorter. A failover takes less time. */
     static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(2);
 
@@ -184,8 +184,8 @@ public final class Acquisition implements LockRequest {
         return link.outage().isPresent();
     }
 
-    /** Gives up the acquire at whatever step it is, and does not keep the caller waiting for the cancel. */
-    void failNow(LockException why) {
+    @Override
+    public void failNow(LockException why) {
         giveUp(why);
         failure.ifPresent(outcome::tryFail);
     }

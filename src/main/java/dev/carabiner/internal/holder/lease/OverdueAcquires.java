@@ -1,5 +1,6 @@
 package dev.carabiner.internal.holder.lease;
 
+import dev.carabiner.LockException;
 import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.protocol.ServedRequests;
 import java.time.Duration;
@@ -28,23 +29,29 @@ public final class OverdueAcquires {
 
     // Owned by the holder's context.
     /** Each pending acquire, with the end of its wait. */
-    private final Map<Acquisition, Long> waitEnds = new LinkedHashMap<>();
+    private final Map<Acquire, Long> waitEnds = new LinkedHashMap<>();
 
     private Optional<Timers.Timer> timer = Optional.empty();
     private long checkNanos;
+
+    /** A pending acquire. */
+    public interface Acquire {
+        /** Gives it up at whatever step it is, and does not keep the caller waiting for the cancel. */
+        void failNow(LockException why);
+    }
 
     OverdueAcquires(HolderContext context, LockLink link) {
         this.context = context;
         this.link = link;
     }
 
-    void add(Acquisition acquisition, long waitEndNanos) {
-        waitEnds.put(acquisition, waitEndNanos);
+    public void add(Acquire acquire, long waitEndNanos) {
+        waitEnds.put(acquire, waitEndNanos);
         checkIn(nanosLeft(waitEndNanos, link.outage()));
     }
 
-    void remove(Acquisition acquisition) {
-        waitEnds.remove(acquisition);
+    public void remove(Acquire acquire) {
+        waitEnds.remove(acquire);
         if (waitEnds.isEmpty()) {
             timer.ifPresent(Timers.Timer::cancel);
             timer = Optional.empty();
@@ -88,11 +95,11 @@ public final class OverdueAcquires {
         String why = outage.map(Outage::message).orElse("no lock request was served in time; the outcome is unknown");
         long soonest = Long.MAX_VALUE;
         // A caller that is failed may end other acquires, or begin new ones.
-        for (Acquisition acquisition : List.copyOf(waitEnds.keySet())) {
-            Long waitEnd = waitEnds.get(acquisition);
+        for (Acquire acquire : List.copyOf(waitEnds.keySet())) {
+            Long waitEnd = waitEnds.get(acquire);
             long left = waitEnd == null ? Long.MAX_VALUE : nanosLeft(waitEnd, outage);
             if (left <= 0) {
-                acquisition.failNow(ServiceErrors.unavailable(why));
+                acquire.failNow(ServiceErrors.unavailable(why));
             } else {
                 soonest = Math.min(soonest, left);
             }

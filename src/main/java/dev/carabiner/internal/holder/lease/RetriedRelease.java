@@ -24,7 +24,8 @@ public final class RetriedRelease {
     private boolean retried; // An earlier request may have been carried out.
     private boolean expired;
 
-    private RetriedRelease(HolderContext context, long ttlMillis, Supplier<Future<Void>> request) {
+    /** Begins to send a release or a cancel. Runs on the holder's context. */
+    public RetriedRelease(HolderContext context, long ttlMillis, Supplier<Future<Void>> request) {
         this.context = context;
         this.request = request;
         this.giveUpNanos = context.nanoTime() + Duration.ofMillis(ttlMillis).toNanos();
