@@ -42,6 +42,7 @@ final class SilentMember {
             Matcher key = KEY.matcher(bytes.toString());
             if (shakingHands && key.find()) {
                 socket.write("HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
+                                + "Sec-WebSocket-Protocol: " + Discovery.SUBPROTOCOL + "\r\n"
                                 + "Sec-WebSocket-Accept: " + accepted(key.group(1)) + "\r\n\r\n")
                         .onFailure(gone -> {});
             }
