@@ -24,7 +24,7 @@
  *       ({@link BusTls}), for all members or for none.
  *   <li>Unless the application configures Hazelcast, it uses no multicast, and deserializes only
  *       {@link ReadableClasses}.
- *   <li>If other members delete this member's entries in the maps of Vert.x, they are restored
+ *   <li>If this member's entries in the maps of Vert.x are deleted or outdated, they are restored
  *       within seconds ({@link RegistrationRepair}).
  *   <li>In an application, Hazelcast expels members and gives up calls no sooner than with the stock
  *       manager ({@link ExpelLimit}). Lock requests avoid a frozen member ({@link GatewayRoutes}).
