@@ -3,14 +3,16 @@
  *
  * <p>May use {@code ports}, {@code base.text}, {@code mapping}, {@code dev.carabiner},
  * {@code base.timing}, {@code holder}, {@code holder.async}, {@code holder.blocking},
- * {@code holder.lease}, {@code vertx} and {@code protocol}. It knows nothing of how members work.
+ * {@code holder.lease}, {@code values}, {@code vertx} and {@code protocol}. It knows nothing of how
+ * members work.
  *
  * <p>Entry class: {@link CarabinerClient}, which {@link BlockingClient} and {@link AsyncClient} run
  * on a Vert.x of their own. {@link ReconnectingSocket} joins the calls to the connection.
  * {@link Calls} keeps them, {@link CallSender} sends them in the order of {@link SendWindow}, and
  * {@link Responses} ends them. {@link Dialer} opens sockets in the order of {@link AddressRotation},
  * and {@link Connection} uses one that {@link MemberApproval} allows. {@link Watcher} keeps the
- * watched topics. One event-loop context owns all state; it belongs to no verticle.
+ * watched topics. {@link DirectAcquire} puts an acquire of {@link CarabinerClient#call} under the
+ * holder's rules. One event-loop context owns all state; it belongs to no verticle.
  *
  * <p>Invariants:
  *
