@@ -122,7 +122,7 @@ final class HolderLocksTest {
         Lease lease = acquired(TEN_SECONDS);
         time.passMillis(3_334);
         ScriptedLink.Asked unanswered = link.take("lock.renew");
-        time.passMillis(1_700);
+        time.passMillis(2_010);
         link.renew(link.take("lock.renew"), 7, 10_000);
 
         time.passMillis(3_000); // This is past the time-out of the first renewal, if that still mattered.

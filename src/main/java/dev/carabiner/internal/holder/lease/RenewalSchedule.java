@@ -285,7 +285,7 @@ public final class RenewalSchedule {
             // A slow member still works on a bulk request. Sooner than the next regular renewal, a
             // retry would multiply the load on an owner that is already behind.
             Duration patience =
-                    entries.size() == 1 ? shortest.part(6, 20, 3_000) : shortest.part(RENEWALS_PER_TTL, 20, 8_000);
+                    entries.size() == 1 ? shortest.part(5, 20, 4_000) : shortest.part(RENEWALS_PER_TTL, 20, 8_000);
             this.retryTimer = context.after(patience, this::retry);
         }
 
@@ -331,7 +331,7 @@ public final class RenewalSchedule {
         private void failed(Entry entry, Throwable failure) {
             entry.listener.notRenewed(failure);
             if (entry.request == this) {
-                entry.schedule(context.nanoTime() + entry.part(20, 10, 500).toNanos());
+                entry.schedule(context.nanoTime() + entry.part(10, 10, 500).toNanos());
             }
         }
 

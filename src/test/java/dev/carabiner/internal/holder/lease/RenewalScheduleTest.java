@@ -181,7 +181,7 @@ final class RenewalScheduleTest {
 
     /** A renewal makes the client try all members again, however long its pause has grown. */
     @Test
-    void aLongOutage_getsARenewalEveryThreeSeconds() {
+    void aLongOutage_getsARenewalEveryFourSeconds() {
         disconnectUntilAllAreDue();
         delay = Duration.ofMinutes(1);
         time.passMillis(1_000);
@@ -189,7 +189,7 @@ final class RenewalScheduleTest {
 
         time.passMillis(30_000);
 
-        assertThat(requests - before).isBetween(10, 11);
+        assertThat(requests - before).isBetween(7, 8);
     }
 
     private void disconnectUntilAllAreDue() {
