@@ -142,6 +142,8 @@ final class TypedEntitiesIT {
             assertThat(blocking.request(type, "a", new Add(1))).isEqualTo("4");
             assertThat(post(name, "a", "{'message':{'type':'Add','amount':1,'later':true}}")
                             .body())
+                    .contains("message.later: unknown field (expected: one of [amount])");
+            assertThat(post(name, "a", "{'message':{'type':'Add','amount':1}}").body())
                     .isEqualToIgnoringWhitespace("{\"reply\":\"5\"}");
             assertThat(await(cluster.member(2)
                                     .vertx()
@@ -226,15 +228,16 @@ final class TypedEntitiesIT {
 
     @Test
     void message_ofUpTo64Levels_passesEveryGateway_andADeeperOneIsNamed() {
-        IntFunction<String> args = levels -> "{\"message\":{\"type\":\"Add\",\"amount\":1,\"ignored\":"
+        IntFunction<String> args = levels -> "{\"message\":{\"type\":\"Add\",\"amount\":1,\"deep\":"
                 + "[".repeat(levels - 1) + "]".repeat(levels - 1) + "}}";
         CarabinerClient client = connect();
         IntFunction<Future<JsonObject>> call = levels -> client.call(
                 "entity.request",
                 new JsonObject(args.apply(levels)).put("entity", name).put("key", "a"));
 
-        assertThat(await(call.apply(64))).isEqualTo(JsonObject.of("reply", "1"));
-        assertThat(post(name, "a", args.apply(64)).statusCode()).isEqualTo(200);
+        String fromTheHost = "message.deep: unknown field";
+        assertThat(failureOf(call.apply(64))).hasMessageStartingWith(fromTheHost);
+        assertThat(post(name, "a", args.apply(64)).body()).contains(fromTheHost);
         assertThat(failureOf(call.apply(65))).hasMessageStartingWith("message: nested too deeply");
         assertThat(post(name, "a", args.apply(65)).body()).contains("message: nested too deeply");
         await(client.close());
