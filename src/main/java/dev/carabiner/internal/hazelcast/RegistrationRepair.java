@@ -45,7 +45,7 @@ final class RegistrationRepair implements AutoCloseable {
     private final HazelcastInstance hazelcast;
     private final String nodeId;
     private final Supplier<NodeInfo> node;
-    private final Runnable nodeRestored;
+    private final Runnable nodeCorrected;
     private final Set<Consumer> consumers;
     private final long timer;
     private volatile boolean closed;
@@ -54,12 +54,12 @@ final class RegistrationRepair implements AutoCloseable {
     private volatile boolean checking;
     private Iterator<Consumer> next;
 
-    private RegistrationRepair(Vertx vertx, HazelcastCluster manager, Runnable nodeRestored, Set<Consumer> consumers) {
+    private RegistrationRepair(Vertx vertx, HazelcastCluster manager, Runnable nodeCorrected, Set<Consumer> consumers) {
         this.vertx = vertx;
         this.hazelcast = manager.getHazelcastInstance();
         this.nodeId = manager.getNodeId();
         this.node = manager::getNodeInfo;
-        this.nodeRestored = nodeRestored;
+        this.nodeCorrected = nodeCorrected;
         this.consumers = consumers;
         this.next = consumers.iterator();
         this.timer = Contexts.setPeriodic(Contexts.create(vertx), CHECK_INTERVAL_MILLIS, tick -> tick());
@@ -90,11 +90,11 @@ final class RegistrationRepair implements AutoCloseable {
         /**
          * Starts the checks, which go on until the result is closed.
          *
-         * @param nodeRestored runs on a worker, after a time in which others could not read what this member
-         *     has published
+         * @param nodeCorrected runs on a worker, after an outdated entry was replaced. Others may have
+         *     believed it, whereas they read a missing one again
          */
-        RegistrationRepair keep(Vertx vertx, HazelcastCluster manager, Runnable nodeRestored) {
-            return new RegistrationRepair(vertx, manager, nodeRestored, consumers);
+        RegistrationRepair keep(Vertx vertx, HazelcastCluster manager, Runnable nodeCorrected) {
+            return new RegistrationRepair(vertx, manager, nodeCorrected, consumers);
         }
     }
 
@@ -140,8 +140,11 @@ final class RegistrationRepair implements AutoCloseable {
             return 0;
         }
         nodes.put(nodeId, new HazelcastNodeInfo(known));
-        nodeRestored.run();
-        return stored == null ? 1 : 0; // An outdated entry needs no warning: its update may be on the way.
+        if (stored == null) {
+            return 1;
+        }
+        nodeCorrected.run();
+        return 0; // An outdated entry needs no warning: its update may be on the way.
     }
 
     private int restoreConsumers() {
