@@ -209,7 +209,7 @@ export class RenewalSchedule {
     for (const renewal of request) {
       renewal.request = request;
       // The answer may be lost. But an early repeat in bulk would multiply the load on a slow owner.
-      const patience = request.length === 1 ? Math.min(renewal.ttl / 6, 3_000) : Math.min(renewal.ttl / 3, 8_000);
+      const patience = request.length === 1 ? Math.min(renewal.ttl / 5, 4_000) : Math.min(renewal.ttl / 3, 8_000);
       this.#repeatAt(renewal, sentAt + Math.max(patience, 20));
     }
     const leases = request.map(({ lease }) => lease.args);
@@ -228,7 +228,7 @@ export class RenewalSchedule {
       } else if (outcome.error.code === 'lost') {
         renewal.lease.gone();
       } else if (renewal.request === request) {
-        this.#repeatAt(renewal, sentAt + Math.min(Math.max(renewal.ttl / 20, 10), 500));
+        this.#repeatAt(renewal, sentAt + Math.min(Math.max(renewal.ttl / 10, 10), 500));
       }
     });
   }
