@@ -1,5 +1,6 @@
 package dev.carabiner.spring;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.CodeModel;
 import java.lang.classfile.Label;
@@ -148,6 +149,7 @@ final class CallFinder {
         fallsThrough = true;
     }
 
+    @CanIgnoreReturnValue
     private Frame leadTo(Label label) {
         return atLabels.merge(label, new Frame(Map.copyOf(locals), List.copyOf(stack)), Frame::meet);
     }
@@ -157,13 +159,13 @@ final class CallFinder {
         if (fallsThrough) {
             compute(branch.opcode().name().contains("CMP") ? 2 : 1, 0);
         }
-        var _ = leadTo(branch.target());
+        leadTo(branch.target());
     }
 
     private void choose(List<SwitchCase> cases, Label otherwise) {
         compute(1, 0);
         cases.stream().map(SwitchCase::target).forEach(this::leadTo);
-        var _ = leadTo(otherwise);
+        leadTo(otherwise);
         fallsThrough = false;
     }
 
@@ -234,7 +236,7 @@ final class CallFinder {
     }
 
     private void compute(int operandSlots, int resultSlots) {
-        var _ = pop(operandSlots);
+        pop(operandSlots);
         stack.addAll(Collections.nCopies(resultSlots, UNKNOWN));
     }
 
@@ -243,6 +245,7 @@ final class CallFinder {
     }
 
     /** A catch block pops an exception that no instruction has pushed. */
+    @CanIgnoreReturnValue
     private List<String> pop(int count) {
         List<String> top = new ArrayList<>();
         while (top.size() < count) {
