@@ -41,6 +41,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
@@ -51,12 +52,16 @@ import java.util.stream.IntStream;
 final class CallFinder {
     static final String UNKNOWN = "?";
 
+    /** The methods that box or unbox an id, and so keep its origin. */
+    private static final Pattern BOXING =
+            Pattern.compile("java/lang/(Long\\.(valueOf|longValue)|Integer\\.(valueOf|intValue))");
+
     /**
      * A call, or the creation of a lambda or method reference.
      *
      * @param slots the origins of the receiver and the arguments, twice for a long or double. A lambda has only the captured ones
      */
-    record Call(DirectMethodHandleDesc target, List<String> slots) {
+    record Call(DirectMethodHandleDesc target, List<String> slots, boolean isLambda) {
         String slot(int index) {
             return index < slots.size() ? slots.get(index) : UNKNOWN;
         }
@@ -191,16 +196,20 @@ final class CallFinder {
             calls.add(new Call(
                     MethodHandleDesc.ofMethod(
                             kind, call.owner().asSymbol(), call.name().stringValue(), type),
-                    slots));
+                    slots,
+                    false));
         }
-        compute(0, slots(type.returnType()));
+        boolean boxes = BOXING.matcher(call.owner().asInternalName() + "." + call.name())
+                        .matches()
+                && type.parameterList().stream().allMatch(ClassDesc::isPrimitive);
+        push(boxes ? slots.getFirst() : UNKNOWN, TypeKind.from(type.returnType()));
     }
 
     private void capture(InvokeDynamicInstruction lambda) {
         List<String> captured = pop(slots(lambda.typeSymbol()));
         if (lambda.bootstrapMethod().owner().displayName().equals("LambdaMetafactory")
                 && lambda.bootstrapArgs().get(1) instanceof DirectMethodHandleDesc body) {
-            calls.add(new Call(body, captured));
+            calls.add(new Call(body, captured, true));
         }
         compute(0, slots(lambda.typeSymbol().returnType()));
     }

@@ -21,10 +21,12 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.springframework.core.BridgeMethodResolver;
@@ -35,10 +37,17 @@ import org.springframework.util.ReflectionUtils;
  * Refuses a bean that calls one of its locked methods on {@code this}, because such a call passes no
  * proxy. From each method that others can call, it follows {@code this} through private and static
  * methods, lambdas and inner classes. A call is allowed if that first method has the same lock, for the
- * same arguments.
+ * same arguments, and does not leave the call to another thread.
  */
 final class SelfCalls {
     private static final String THIS = "this";
+
+    /** The calls that hand a lambda or an object to another thread, as CLASS.METHOD. */
+    private static final Pattern HANDOVER = Pattern.compile(
+            ".*(Executor|ExecutorService|Scheduler|Pool|Timer)\\.(execute|submit|schedule).*|Completa.*Async|Thread.*\\.(<init>|(un)?start.*)");
+
+    private static final Set<String> DESCRIPTIVE_ANNOTATIONS =
+            Set.of("Nullable", "NonNull", "Nonnull", "NotNull", "Deprecated");
 
     private final Class<?> type;
     private final Placeholders placeholders;
@@ -49,7 +58,7 @@ final class SelfCalls {
     /** The class of the bean, and those from which it inherits. */
     private final Set<ClassDesc> own = new HashSet<>();
 
-    private final Map<ClassDesc, List<MethodModel>> classFiles = new HashMap<>();
+    private final Map<ClassDesc, Optional<ClassModel>> classFiles = new HashMap<>();
 
     private SelfCalls(Class<?> type, Placeholders placeholders) {
         this.type = type;
@@ -71,7 +80,7 @@ final class SelfCalls {
     private void check() {
         Entry constructor = new Entry("the constructor", Set.of());
         type.describeConstable().stream()
-                .flatMap(owner -> read(owner).stream())
+                .flatMap(this::methodsOf)
                 .filter(code -> code.methodName().equalsString(ConstantDescs.INIT_NAME))
                 .forEach(code -> constructor.follow(code, List.of(THIS)));
         for (Method method : methods.values()) {
@@ -88,14 +97,17 @@ final class SelfCalls {
     }
 
     /**
-     * Spring calls a private method too, if that has an annotation such as {@code @PostConstruct}. The
-     * JDK's methods do not count, or {@code andThen} would rule out each locked {@code Consumer}.
+     * Spring calls a private method too, if that has an annotation such as {@code @PostConstruct}. A
+     * library's {@code andThen} does not count, or no {@code Consumer} or {@code Converter} could be locked.
      */
     private static boolean isEntry(Method method) {
-        return (!Modifier.isPrivate(method.getModifiers()) || method.getAnnotations().length > 0)
-                && !Modifier.isStatic(method.getModifiers())
-                && !method.isSynthetic()
-                && !method.getDeclaringClass().getName().startsWith("java.");
+        boolean isHelper = Modifier.isPrivate(method.getModifiers())
+                && Stream.of(method.getAnnotations())
+                        .allMatch(annotation -> DESCRIPTIVE_ANNOTATIONS.contains(
+                                annotation.annotationType().getSimpleName()));
+        boolean isCombinator = method.getReturnType() == method.getDeclaringClass()
+                && method.getDeclaringClass().getName().matches("(java|org\\.springframework)\\..*");
+        return !isHelper && !isCombinator && !method.isSynthetic() && !Modifier.isStatic(method.getModifiers());
     }
 
     /** Where a thread enters the bean, and all that it reaches from there. */
@@ -103,10 +115,12 @@ final class SelfCalls {
         private final String name;
         private final Set<String> held;
         private final Set<Call> seen = new HashSet<>();
+        private final Entry onAnotherThread;
 
         Entry(String name, Set<String> held) {
             this.name = name;
             this.held = held;
+            this.onAnotherThread = held.isEmpty() ? this : new Entry(name, Set.of());
         }
 
         void follow(MethodModel method, List<String> slots) {
@@ -115,32 +129,51 @@ final class SelfCalls {
 
         private void follow(MethodModel method, List<String> slots, Predicate<FieldInstruction> holdsThis) {
             Function<FieldInstruction, String> fields = field -> holdsThis.test(field) ? THIS : CallFinder.UNKNOWN;
-            method.code().stream()
-                    .flatMap(code -> CallFinder.callsIn(code, slots, fields).stream())
-                    .filter(seen::add)
-                    .toList()
-                    .forEach(this::onCall);
+            List<Call> calls = method.code()
+                    .map(code -> CallFinder.callsIn(code, slots, fields))
+                    .orElse(List.of());
+            boolean handsOver = calls.stream()
+                    .map(call -> call.target().owner().displayName() + "."
+                            + call.target().methodName())
+                    .anyMatch(HANDOVER.asMatchPredicate());
+            for (Call call : calls) {
+                (handsOver && (call.isLambda() || createsInnerObject(call)) ? onAnotherThread : this).onCall(call);
+            }
         }
 
         private void onCall(Call call) {
-            DirectMethodHandleDesc target = call.target();
-            String signature = target.methodName() + target.lookupDescriptor();
-            Method called = methods.get(signature);
-            if (called != null && !isStatic(target) && call.slot(0).equals(THIS)) {
+            if (seen.add(call)) {
+                requireHeld(call);
+                followInnerClass(call);
+                followHelper(call);
+            }
+        }
+
+        private void requireHeld(Call call) {
+            Method called = methods.get(signature(call));
+            if (called != null && !isStatic(call.target()) && call.slot(0).equals(THIS)) {
                 Assert.state(
                         held.containsAll(locksOf(called, argumentsOf(call))),
                         () -> LockedMethod.describe(called) + ": " + name + " calls it on this, which takes no lock"
                                 + " (expected: a call from another bean)");
             }
-            if (target.methodName().equals(ConstantDescs.INIT_NAME) && isNested(target.owner())) {
+        }
+
+        /** Any method of the new object may be called. It reaches the bean through a field, and no parameter. */
+        private void followInnerClass(Call call) {
+            if (createsInnerObject(call)) {
                 boolean getsThis = call.slots().contains(THIS);
-                Predicate<FieldInstruction> holdsThis =
-                        field -> isOuterObject(field) || (getsThis && isReceiver(field));
-                read(target.owner()).forEach(code -> follow(code, List.of(), holdsThis));
+                methodsOf(call.target().owner())
+                        .forEach(code -> follow(
+                                code, List.of(), field -> isOuterObject(field) || (getsThis && isReceiver(field))));
             }
-            // Each method that a subclass could override is an entry of its own.
+        }
+
+        /** A method that a subclass could override is no helper, but an entry of its own. */
+        private void followHelper(Call call) {
+            DirectMethodHandleDesc target = call.target();
             if (call.slots().contains(THIS) && (own.contains(target.owner()) || isNested(target.owner()))) {
-                find(target.owner(), signature)
+                find(target.owner(), signature(call))
                         .filter(code -> code.flags().has(AccessFlag.PRIVATE) || isStatic(target) || isSuper(target))
                         .forEach(code -> follow(code, call.slots()));
             }
@@ -168,6 +201,11 @@ final class SelfCalls {
         return field.name().equalsString("receiver") && field.typeSymbol().equals(ConstantDescs.CD_Object);
     }
 
+    private boolean createsInnerObject(Call call) {
+        return call.target().methodName().equals(ConstantDescs.INIT_NAME)
+                && isNested(call.target().owner());
+    }
+
     private boolean isNested(ClassDesc other) {
         return own.stream()
                 .anyMatch(outer -> other.descriptorString()
@@ -176,25 +214,28 @@ final class SelfCalls {
 
     /** Looks in the superclasses too, where a call on {@code super} or of a static method may end. */
     private Stream<MethodModel> find(ClassDesc owner, String signature) {
-        List<MethodModel> declared = read(owner);
-        Stream<MethodModel> found = declared.stream()
+        return Stream.iterate(
+                        read(owner),
+                        Optional::isPresent,
+                        file -> file.flatMap(ClassModel::superclass).flatMap(parent -> read(parent.asSymbol())))
+                .flatMap(file -> file.orElseThrow().methods().stream())
                 .filter(method -> signature.equals(
-                        method.methodName().stringValue() + method.methodType().stringValue()));
-        Stream<MethodModel> inherited = declared.stream()
-                .limit(1)
-                .flatMap(method -> method.parent().flatMap(ClassModel::superclass).stream())
-                .flatMap(parent -> find(parent.asSymbol(), signature));
-        return Stream.concat(found, inherited).limit(1);
+                        method.methodName().stringValue() + method.methodType().stringValue()))
+                .limit(1);
+    }
+
+    private Stream<MethodModel> methodsOf(ClassDesc owner) {
+        return read(owner).stream().flatMap(file -> file.methods().stream());
     }
 
     /** A generated class has no file, and a native image has none at all. */
-    private List<MethodModel> read(ClassDesc owner) {
+    private Optional<ClassModel> read(ClassDesc owner) {
         return classFiles.computeIfAbsent(owner, _ -> {
             String path = owner.descriptorString().replaceAll("^L(.*);$", "/$1.class");
             try (InputStream file = type.getResourceAsStream(path)) {
                 return file == null
-                        ? List.of()
-                        : ClassFile.of().parse(file.readAllBytes()).methods();
+                        ? Optional.empty()
+                        : Optional.of(ClassFile.of().parse(file.readAllBytes()));
             } catch (IOException unreadable) {
                 throw new UncheckedIOException(unreadable);
             }
@@ -227,6 +268,10 @@ final class SelfCalls {
 
     private static boolean isSuper(DirectMethodHandleDesc target) {
         return target.refKind() == DirectMethodHandleDesc.Kind.SPECIAL.refKind;
+    }
+
+    private static String signature(Call call) {
+        return call.target().methodName() + call.target().lookupDescriptor();
     }
 
     private static String signature(Method method) {

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import jakarta.annotation.PostConstruct;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.core.convert.converter.Converter;
 
 /** A call on {@code this} passes no proxy. Each bean below is named after its call of {@code bill}. */
 final class SelfCallsTest {
@@ -31,7 +33,9 @@ final class SelfCallsTest {
                 ThroughABridge.class,
                 UnderAnotherLock.class,
                 ForAnotherId.class,
-                ForEachParent.class
+                ForEachParent.class,
+                OnAnExecutor.class,
+                OnAThread.class
             })
     void callOnThis_failsTheStart(Class<?> type) {
         WITH_MOCK
@@ -42,7 +46,15 @@ final class SelfCallsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(classes = {OnAProxy.class, OnAProxyIfThereIsOne.class, UnderTheSameLock.class, Overriding.class})
+    @ValueSource(
+            classes = {
+                OnAProxy.class,
+                OnAProxyIfThereIsOne.class,
+                UnderTheSameLock.class,
+                Overriding.class,
+                Converting.class,
+                Boxing.class
+            })
     void callThatHasItsLock_starts(Class<?> type) {
         WITH_MOCK.withBean(type).run(context -> assertThat(context).hasNotFailed());
     }
@@ -201,6 +213,38 @@ final class SelfCallsTest {
             for (String each = id; !each.isEmpty(); each = each.substring(1)) {
                 bill(1, each);
             }
+        }
+    }
+
+    static class OnAnExecutor extends Billing {
+        @WithLock(value = "orders/#{#id}", waitFor = "0s")
+        void run(String id, Executor executor) {
+            executor.execute(() -> bill(1, id));
+        }
+    }
+
+    static class OnAThread extends Billing {
+        @WithLock(value = "orders/#{#id}", waitFor = "0s")
+        void run(String id) {
+            Thread.ofVirtual().start(() -> bill(1, id));
+        }
+    }
+
+    static class Converting implements Converter<String, String> {
+        @Override
+        @WithLock(value = "orders/#{#id}", waitFor = "0s")
+        public String convert(String id) {
+            return id;
+        }
+    }
+
+    static class Boxing {
+        @WithLock(value = "orders/#{#id}", waitFor = "0s")
+        void bill(Long id) {}
+
+        @WithLock(value = "orders/#{#id}", waitFor = "0s")
+        void run(long id) {
+            bill(id);
         }
     }
 
