@@ -1,30 +1,33 @@
 package dev.carabiner.spring;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.lang.reflect.Method;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.springframework.beans.DirectFieldAccessor;
-import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.CacheAspectSupport;
 import org.springframework.cache.interceptor.CacheOperation;
 import org.springframework.cache.interceptor.CacheableOperation;
 import org.springframework.util.Assert;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /** Refuses a locked method whose eviction or put could not precede the unlock. The next holder would read the old value. */
 final class CacheCheck {
-    private final ListableBeanFactory beans;
+    private final ConfigurableListableBeanFactory beans;
     private final CacheAspectSupport advice;
 
-    CacheCheck(ListableBeanFactory beans, CacheAspectSupport advice) {
+    CacheCheck(ConfigurableListableBeanFactory beans, CacheAspectSupport advice) {
         this.beans = beans;
         this.advice = advice;
     }
@@ -36,16 +39,35 @@ final class CacheCheck {
                 .toList();
     }
 
-    /** @param lockedMethods for the type of each bean, also of those that have none */
-    void check(Map<Class<?>, List<Method>> lockedMethods) {
-        lockedMethods.forEach((type, methods) -> {
-            for (Method method : methods) {
-                for (CacheOperation write : writes(advice, method, type)) {
-                    lockedMethods.keySet().forEach(other -> requireNoReaderWithSync(other, write, method));
-                    requireImmediate(write, method);
-                }
+    /** @param allTypes those of all beans */
+    void check(String bean, Class<?> type, List<Method> lockedMethods, Set<Class<?>> allTypes) {
+        for (Method method : lockedMethods) {
+            for (CacheOperation write : writes(advice, method, type)) {
+                allTypes.forEach(other -> requireNoReaderWithSync(other, write, method));
+                requireImmediate(write, () -> LockedMethod.describe(method));
             }
-        });
+        }
+        // A locked method often leaves the eviction to a repository or another service.
+        for (String used : dependencies(bean, new HashSet<>())) {
+            Class<?> usedType = beans.containsBean(used) ? beans.getType(used, false) : null;
+            if (usedType != null) {
+                methodsOf(usedType).stream()
+                        .flatMap(method -> writes(advice, method, ClassUtils.getUserClass(usedType)).stream())
+                        .forEach(write -> requireImmediate(
+                                write, () -> "@WithLock in " + type.getName() + ", which uses bean " + used));
+            }
+        }
+    }
+
+    /** Adds the beans that this one uses, directly or through others. */
+    @CanIgnoreReturnValue
+    private Set<String> dependencies(String bean, Set<String> found) {
+        for (String used : beans.getDependenciesForBean(bean)) {
+            if (found.add(used)) {
+                dependencies(used, found);
+            }
+        }
+        return found;
     }
 
     /** Such a reader blocks evictions while it loads. If it then waits for the lock, it and the holder wait for each other. */
@@ -65,7 +87,7 @@ final class CacheCheck {
      * From Boot 4 on, Redis is written in the background. No public method tells that, none puts a value
      * at once, and changing the writer would slow the methods that take no lock.
      */
-    private void requireImmediate(CacheOperation write, Method writer) {
+    private void requireImmediate(CacheOperation write, Supplier<String> writer) {
         boolean isInBackground = managersOf(write)
                 .flatMap(manager -> write.getCacheNames().stream().map(manager::getCache))
                 .filter(Objects::nonNull)
@@ -75,7 +97,7 @@ final class CacheCheck {
                         && Boolean.TRUE.equals(fields.getPropertyValue("asynchronousWrites")));
         Assert.state(
                 !isInBackground,
-                () -> LockedMethod.describe(writer) + ": Redis would be written after the unlock (expected: a cache"
+                () -> writer.get() + ": Redis would be written after the unlock (expected: a cache"
                         + " manager with RedisCacheWriter.create(connectionFactory, writer -> writer.immediateWrites()))");
     }
 

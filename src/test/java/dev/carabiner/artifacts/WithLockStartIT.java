@@ -39,9 +39,13 @@ final class WithLockStartIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"default, Billing.bill: Redis would be written after the unlock", "immediate, Started Application"})
-    void redisCache_startsOnlyWithImmediateWrites(String profile, String outcome) {
-        String profiles = "--spring.profiles.active=" + profile;
+    @CsvSource(delimiter = '|', textBlock = """
+            direct                      | Billing.bill: Redis would be written after the unlock
+            layered                     | Checkout, which uses bean .*Store: Redis would be written after the unlock
+            direct,layered,immediate    | Started Application
+            """)
+    void redisCache_startsOnlyWithImmediateWrites(String active, String outcome) {
+        String profiles = "--spring.profiles.active=" + active;
         try (ConsumerProcess application =
                 ConsumerProcess.start(folder, "redis-cache", "redis-cache", "app.Application", members, profiles)) {
             application.await(Pattern.compile(outcome));

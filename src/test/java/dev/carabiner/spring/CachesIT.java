@@ -2,6 +2,7 @@ package dev.carabiner.spring;
 
 import static dev.carabiner.BlockingCall.assertFails;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.carabiner.BlockingLease;
 import dev.carabiner.BlockingLocks;
@@ -165,6 +166,17 @@ final class CachesIT {
                 .run(context -> assertThat(context)
                         .getFailure()
                         .hasMessageContainingAll("$Totals.", "SynchronizedTotals.read reads", "sync = false"));
+    }
+
+    @Test
+    void lazyWriter_whoseClassTheStartCannotSee_isRefusedAtItsCreation() {
+        Contexts.WITH_MOCK
+                .withUserConfiguration(Caching.class)
+                .withBean(CacheManager.class, SimpleCacheManager::new)
+                .withBean(SynchronizedTotals.class)
+                .withBean("totals", Object.class, Totals::new, bean -> bean.setLazyInit(true))
+                .run(context ->
+                        assertThatThrownBy(() -> context.getBean("totals")).hasMessageContaining("sync = false"));
     }
 
     @Test

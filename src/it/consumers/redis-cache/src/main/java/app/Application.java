@@ -16,10 +16,32 @@ import org.springframework.stereotype.Service;
 @EnableCaching
 public class Application {
     @Service
+    @Profile("direct")
     static class Billing {
         @CacheEvict("totals")
         @WithLock(value = "orders/#{#id}", waitFor = "5s")
         public void bill(String id) {}
+    }
+
+    @Service
+    static class Store {
+        @CacheEvict("totals")
+        public void save(String id) {}
+    }
+
+    @Service
+    @Profile("layered")
+    static class Checkout {
+        private final Store store;
+
+        Checkout(Store store) {
+            this.store = store;
+        }
+
+        @WithLock(value = "orders/#{#id}", waitFor = "5s")
+        public void pay(String id) {
+            store.save(id);
+        }
     }
 
     @Bean
