@@ -52,7 +52,7 @@ final class Ids {
         return TYPES.stream().anyMatch(type -> type.isInstance(value));
     }
 
-    /** Whether a parameter of this type can ever hold an id. An enum or a record may implement an interface. */
+    /** Whether a parameter of this type can ever hold an id. An enum or a record may implement an interface, and the caller unwraps an {@code Optional}. */
     static boolean fits(Class<?> parameter) {
         boolean isContainer = Iterable.class.isAssignableFrom(parameter) || Map.class.isAssignableFrom(parameter);
         return (parameter.isInterface() && !isContainer)

@@ -198,7 +198,11 @@ record LockedMethod(List<Lock> locks) {
                 !annotationsOf(method).isPresent(Bean.class),
                 "calls of the bean that a @Bean method creates take no lock"
                         + " (expected: the annotation on the method that does the work)");
-        Class<?> result = ResolvableType.forMethodReturnType(method, type).toClass();
+        ResolvableType returned = ResolvableType.forMethodReturnType(method, type);
+        Class<?> result = (returned.toClass().getSimpleName().equals("ResponseEntity")
+                        ? returned.getGeneric()
+                        : returned)
+                .toClass();
         Assert.isTrue(
                 !LAZY_RESULTS.matcher(result.getName()).matches(),
                 "returns " + result.getSimpleName()

@@ -46,7 +46,8 @@ final class Placeholders {
         Assert.isTrue(
                 configured.equals(ofEnvironment),
                 () -> "value: " + text + " is " + ofEnvironment + " in the Environment, but " + configured
-                        + " by a placeholder configurer (expected: the property in the Environment, as from @PropertySource)");
+                        + " by a placeholder configurer (expected: the same value in the Environment. Another name is another lock, so keep "
+                        + ofEnvironment + ", or stop all processes first)");
         return configured;
     }
 }

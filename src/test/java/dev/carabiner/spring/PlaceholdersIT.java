@@ -76,7 +76,7 @@ final class PlaceholdersIT {
                 .withBean(WithDefaults.class)
                 .run(context -> assertThat(context)
                         .getFailure()
-                        .hasMessageContainingAll("WithDefaults.run", "default/a", "configured/a", "@PropertySource"));
+                        .hasMessageContainingAll("WithDefaults.run", "default/a", "configured/a", "keep default/a"));
     }
 
     @Test

@@ -22,6 +22,7 @@ import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.core.Ordered;
+import org.springframework.http.ResponseEntity;
 import org.springframework.retry.annotation.EnableRetry;
 import org.springframework.retry.annotation.Retryable;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -43,6 +44,7 @@ final class StartTest {
             Deferring     | returns CompletableFuture
             Streaming     | returns Stream, which runs after the unlock
             Supplying     | returns Supplier, which runs after the unlock
+            Responding    | returns Stream, which runs after the unlock
             WithJCache    | JCache
             WithoutId     | a java.math.BigDecimal (expected: an id
             Mistyped      | expressions on [#id, #p0]
@@ -202,6 +204,13 @@ final class StartTest {
         @WithLock(value = "a", waitFor = "0s")
         Supplier<String> run() {
             return String::new;
+        }
+    }
+
+    static class Responding {
+        @WithLock(value = "a", waitFor = "0s")
+        ResponseEntity<Stream<String>> run() {
+            return ResponseEntity.ok(Stream.empty());
         }
     }
 
