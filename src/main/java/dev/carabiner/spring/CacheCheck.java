@@ -21,15 +21,24 @@ import org.springframework.cache.interceptor.CacheableOperation;
 import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
+import org.springframework.util.function.SingletonSupplier;
 
 /** Refuses a locked method whose eviction or put could not precede the unlock. The next holder would read the old value. */
 final class CacheCheck {
     private final ConfigurableListableBeanFactory beans;
     private final CacheAspectSupport advice;
 
-    CacheCheck(ConfigurableListableBeanFactory beans, CacheAspectSupport advice) {
+    /** Found at most once, and only if a locked method writes a cache. */
+    private final SingletonSupplier<List<SyncReader>> syncReaders;
+
+    private record SyncReader(String method, Set<String> caches) {}
+
+    /** @param allTypes those of all beans */
+    CacheCheck(ConfigurableListableBeanFactory beans, CacheAspectSupport advice, Set<Class<?>> allTypes) {
         this.beans = beans;
         this.advice = advice;
+        this.syncReaders = SingletonSupplier.of(() ->
+                allTypes.stream().flatMap(type -> syncReadersOf(advice, type)).toList());
     }
 
     /** Returns the evictions and puts of a method. */
@@ -39,11 +48,10 @@ final class CacheCheck {
                 .toList();
     }
 
-    /** @param allTypes those of all beans */
-    void check(String bean, Class<?> type, List<Method> lockedMethods, Set<Class<?>> allTypes) {
+    void check(String bean, Class<?> type, List<Method> lockedMethods) {
         for (Method method : lockedMethods) {
             for (CacheOperation write : writes(advice, method, type)) {
-                allTypes.forEach(other -> requireNoReaderWithSync(other, write, method));
+                requireNoReaderWithSync(write, method);
                 requireImmediate(write, () -> LockedMethod.describe(method));
             }
         }
@@ -71,14 +79,11 @@ final class CacheCheck {
     }
 
     /** Such a reader blocks evictions while it loads. If it then waits for the lock, it and the holder wait for each other. */
-    private void requireNoReaderWithSync(Class<?> type, CacheOperation write, Method writer) {
-        for (Method reader : methodsOf(type)) {
+    private void requireNoReaderWithSync(CacheOperation write, Method writer) {
+        for (SyncReader reader : syncReaders.obtain()) {
             Assert.state(
-                    operations(advice, reader, type)
-                            .noneMatch(operation -> operation instanceof CacheableOperation read
-                                    && read.isSync()
-                                    && mayOverlap(read.getCacheNames(), write.getCacheNames())),
-                    () -> LockedMethod.describe(writer) + ": " + type.getName() + "." + reader.getName()
+                    !mayOverlap(reader.caches(), write.getCacheNames()),
+                    () -> LockedMethod.describe(writer) + ": " + reader.method()
                             + " reads its cache with sync, and so can block the write (expected: sync = false there)");
         }
     }
@@ -107,6 +112,13 @@ final class CacheCheck {
         }
         ObjectProvider<CacheManager> all = beans.getBeanProvider(CacheManager.class);
         return Optional.ofNullable(all.getIfUnique()).map(Stream::of).orElseGet(all::stream);
+    }
+
+    private static Stream<SyncReader> syncReadersOf(CacheAspectSupport advice, Class<?> type) {
+        return methodsOf(type).stream()
+                .flatMap(method -> operations(advice, method, type)
+                        .filter(operation -> operation instanceof CacheableOperation read && read.isSync())
+                        .map(read -> new SyncReader(type.getName() + "." + method.getName(), read.getCacheNames())));
     }
 
     /** Without names, a {@code CacheResolver} may choose any cache. */
