@@ -76,7 +76,7 @@ public sealed interface ProposedChange {
     }
 
     private static Optional<Double> weight(String text) {
-        if (!text.matches("-?[0-9]+(\\.[0-9]+)?")) {
+        if (!text.matches("[-+]?([0-9]+\\.?[0-9]*|\\.[0-9]+)")) {
             return Optional.empty();
         }
         double number = Double.parseDouble(text);

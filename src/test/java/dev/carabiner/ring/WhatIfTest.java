@@ -70,6 +70,8 @@ class WhatIfTest {
     @CsvSource({
         "add:n, n, 1, ",
         "add:n:2, n, 2, ",
+        "add:n:.5, n, 0.5, ",
+        "add:n:+2.:east, n, 2, east",
         "add:n:0.5:east, n, 0.5, east",
         "add:n:100:a:b, n, 100, a:b",
         "add:10.0.0.1:5801, 10.0.0.1:5801, 1, ",

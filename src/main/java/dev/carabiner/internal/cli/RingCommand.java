@@ -2,8 +2,10 @@ package dev.carabiner.internal.cli;
 
 import dev.carabiner.internal.cli.terminal.ExitStatus;
 import dev.carabiner.internal.cli.terminal.Terminal;
+import dev.carabiner.internal.cli.terminal.TextTable;
 import dev.carabiner.ring.HashRing;
 import dev.carabiner.ring.ProposedChange;
+import dev.carabiner.ring.RingMember;
 import dev.carabiner.ring.WhatIf;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -95,6 +97,7 @@ final class RingCommand implements Callable<Integer> {
         }
         RingReport view = new RingReport(remote.version(), replicas);
         if (!wanted.isEmpty()) {
+            refuseAmbiguous(ring);
             WhatIf whatIf = WhatIf.of(ring, wanted);
             print(view.json(whatIf, keys), view.lines(whatIf, keys));
         } else if (!keys.isEmpty()) {
@@ -103,6 +106,21 @@ final class RingCommand implements Callable<Integer> {
             print(view.json(ring), view.lines(ring));
         }
         return ExitStatus.OK;
+    }
+
+    /** A name may have colons, so a mistyped weight of a member would otherwise add another member. */
+    private void refuseAmbiguous(HashRing ring) {
+        List<String> names = ring.members().stream().map(RingMember::name).toList();
+        for (String change : String.join(",", changes).split(",", -1)) {
+            if (ProposedChange.parse(change).getFirst() instanceof ProposedChange.Add(RingMember added)
+                    && change.equals("add:" + added.name())
+                    && !names.contains(added.name())
+                    && names.stream().anyMatch(name -> added.name().startsWith(name + ":"))) {
+                throw new IllegalArgumentException("--what-if: " + TextTable.printable(change)
+                        + " (expected: a weight of at most " + (int) RingMember.MAX_WEIGHT
+                        + " after the member's name; for a new member of this whole name, append :1)");
+            }
+        }
     }
 
     private void print(JsonObject json, List<String> lines) {

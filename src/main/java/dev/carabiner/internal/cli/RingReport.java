@@ -7,6 +7,8 @@ import dev.carabiner.ring.RingMember;
 import dev.carabiner.ring.WhatIf;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -15,6 +17,8 @@ import java.util.TreeSet;
 
 /** The output of {@code carabiner ring}, as JSON for programs and as lines for people. */
 record RingReport(long version, int replicas) {
+    private static final int MOST_DIGITS = 6;
+
     JsonObject json(HashRing ring) {
         return head(ring).put("balance", balance(ring.balance()));
     }
@@ -165,14 +169,29 @@ record RingReport(long version, int replicas) {
     }
 
     private static String balanceLine(RingBalance balance) {
-        return String.format(
-                Locale.ROOT,
-                "shares for their weights: %.2f to %.2f of the mean (%s, for such a ring: %.2f to %.2f)",
-                balance.minToMean(),
-                balance.maxToMean(),
-                balance.isAsExpected() ? "as expected" : "outside the expected range",
-                balance.expected().min(),
-                balance.expected().max());
+        int digits = 2;
+        while (digits < MOST_DIGITS && looksAsExpected(balance, digits) != balance.isAsExpected()) {
+            digits++;
+        }
+        return "shares for their weights: " + rounded(balance.minToMean(), digits) + " to "
+                + rounded(balance.maxToMean(), digits) + " of the mean ("
+                + (balance.isAsExpected() ? "as expected" : "outside the expected range") + ", for such a ring: "
+                + rounded(balance.expected().min(), digits) + " to "
+                + rounded(balance.expected().max(), digits) + ")";
+    }
+
+    /** Rounding can hide that a share is just outside the range. */
+    private static boolean looksAsExpected(RingBalance balance, int digits) {
+        return rounded(balance.minToMean(), digits)
+                                .compareTo(rounded(balance.expected().min(), digits))
+                        >= 0
+                && rounded(balance.maxToMean(), digits)
+                                .compareTo(rounded(balance.expected().max(), digits))
+                        <= 0;
+    }
+
+    private static BigDecimal rounded(double ratio, int digits) {
+        return BigDecimal.valueOf(ratio).setScale(digits, RoundingMode.HALF_UP);
     }
 
     private static JsonObject key(HashRing ring, String key) {

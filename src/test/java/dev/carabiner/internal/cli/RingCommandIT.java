@@ -90,6 +90,23 @@ class RingCommandIT {
     }
 
     @Test
+    void ring_justOutsideItsRange_showsTheDigitsThatDiffer() {
+        List<RingMember> members = List.of(RingMember.of("a"), RingMember.of("b"), RingMember.of("c"));
+        answering(RingDocuments.ring(1, HashRing.of(RingHash.XXH3, 256, members)));
+
+        assertThat(ring()).isZero();
+        assertThat(out.toString())
+                .contains("0.883 to 1.157 of the mean (outside the expected range, for such a ring: 0.857 to 1.156)");
+    }
+
+    @Test
+    void whatIf_withAMistypedWeight_isRefused_andAddsNoMember() {
+        assertThat(ring("--what-if", "add:fourth,add:third:500")).isEqualTo(64);
+        assertThat(err.toString()).contains("--what-if: add:third:500 (expected: a weight of at most 100 ");
+        assertThat(ring("--what-if", "add:third:5801:1")).isZero();
+    }
+
+    @Test
     void ring_ofKeys_tellsTheirReplicasAsTheMemberWould() {
         assertThat(ring("user1", "", "--replicas", "2", "--json")).isZero();
         JsonArray keys = json().getJsonArray("keys");
