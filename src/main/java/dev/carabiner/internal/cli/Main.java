@@ -17,13 +17,15 @@ public final class Main {
     public static void main(String[] args) {
         boolean isLock = args.length > 0 && args[0].equals("lock");
         int notStarted = isLock ? ExitStatus.NOT_STARTED : ExitStatus.FAILED;
+        int status = notStarted;
         try {
-            System.exit(run(args, notStarted));
+            status = run(args, notStarted);
         } catch (RuntimeException | Error failure) {
             // Not through the log, which may be what has failed.
             System.err.println("carabiner: not started: " + Objects.requireNonNullElse(failure.getCause(), failure));
-            System.exit(notStarted);
         }
+        StandardStreams.ofProcess().awaitErrors();
+        System.exit(status);
     }
 
     private static int run(String[] args, int notStarted) {

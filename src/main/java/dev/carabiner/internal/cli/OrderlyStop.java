@@ -1,6 +1,7 @@
 package dev.carabiner.internal.cli;
 
 import dev.carabiner.internal.cli.terminal.ExitStatus;
+import dev.carabiner.internal.cli.terminal.StandardStreams;
 import dev.carabiner.internal.cli.terminal.Terminal;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -70,7 +71,7 @@ final class OrderlyStop {
         } catch (ExecutionException | InterruptedException | RuntimeException failure) {
             terminal.complain("graceful shutdown failed: " + failure.getMessage());
         } finally {
-            terminal.out().flush();
+            StandardStreams.ofProcess().awaitErrors();
             Runtime.getRuntime().halt(status);
         }
     }

@@ -35,7 +35,6 @@ final class OutputBoundRun implements IExecutionStrategy {
         out.onFailure(reason -> command.interrupt());
         try {
             int status = new RunLast().execute(parsed);
-            out.flush();
             if (out.failure().isEmpty()) {
                 return status;
             }

@@ -48,15 +48,14 @@ final class WatchCommand implements Callable<Integer> {
     }
 
     private int watch(CarabinerClient client) throws InterruptedException, ExecutionException {
-        CompletableFuture<String> signal = new CompletableFuture<>();
-        Signals.listen(signal::complete);
+        // There is nothing to close in order, and the thread that prints may wait for ever.
+        Signals.listen(_ -> System.exit(ExitStatus.OK));
         client.onEvent(this::tell);
         tell(
                 "watch.started",
                 ConnectedCommand.result(
                         client.call("watch.start", new JsonObject().put("topics", new JsonArray(topics)))));
-        CompletableFuture<Void> ended = client.closed().toCompletionStage().toCompletableFuture();
-        CompletableFuture<Object> end = CompletableFuture.anyOf(signal, ended);
+        CompletableFuture<Void> end = client.closed().toCompletionStage().toCompletableFuture();
         while (!end.isDone()) {
             awaitBriefly(end);
             terminal.out().checkReader(); // There may be nothing to write for long.
@@ -65,7 +64,7 @@ final class WatchCommand implements Callable<Integer> {
         return ExitStatus.OK;
     }
 
-    private static void awaitBriefly(CompletableFuture<Object> end) throws InterruptedException, ExecutionException {
+    private static void awaitBriefly(CompletableFuture<Void> end) throws InterruptedException, ExecutionException {
         try {
             end.get(1, TimeUnit.SECONDS);
         } catch (TimeoutException notYet) {

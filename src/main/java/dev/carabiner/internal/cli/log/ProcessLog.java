@@ -3,6 +3,7 @@ package dev.carabiner.internal.cli.log;
 import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.base.text.PlatformText;
 import dev.carabiner.internal.base.text.Words;
+import dev.carabiner.internal.cli.terminal.StandardStreams;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -60,6 +61,7 @@ public final class ProcessLog {
         System.err.println("carabiner: not started: " + error
                 + " (expected: enough memory, and about 100 threads per member; see ulimit -u and the"
                 + " limits of the container)");
+        StandardStreams.ofProcess().awaitErrors();
         Runtime.getRuntime().halt(status);
     }
 

@@ -12,8 +12,10 @@ import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -38,11 +40,15 @@ public final class StandardStreams {
     /** The last octal digit of the flags says how a file was opened. */
     private static final String READ_ONLY = "(?s).*\\bflags:\\s*[0-7]*[04]\\n.*";
 
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(2);
+
     private static final StandardStreams OF_PROCESS = new StandardStreams();
 
     private final Set<Integer> closed;
     /** Never closed, so that no other file gets the number of a stream. */
     private final List<RandomAccessFile> placeholders = new ArrayList<>();
+
+    private volatile Optional<QueuedOutput> errors = Optional.empty();
 
     private StandardStreams() {
         closed = Files.isDirectory(DESCRIPTORS)
@@ -110,6 +116,7 @@ public final class StandardStreams {
 
     /**
      * Lets {@link System#out} and {@link System#err} drop what they would write to a closed stream.
+     * From now on, no write to {@link System#err} waits.
      */
     public void protect() {
         if (closed.contains(OUTPUT)) {
@@ -117,6 +124,26 @@ public final class StandardStreams {
         }
         if (closed.contains(ERROR)) {
             System.setErr(new PrintStream(OutputStream.nullOutputStream()));
+        } else {
+            QueuedOutput queue = QueuedOutput.to(new FileOutputStream(FileDescriptor.err), StandardStreams::dropped);
+            errors = Optional.of(queue);
+            System.setErr(new PrintStream(queue, true, System.err.charset()));
+        }
+    }
+
+    private static void dropped(long lines) {
+        System.getLogger(StandardStreams.class.getName())
+                .log(System.Logger.Level.WARNING, "standard error was stalled; lines dropped: " + lines);
+    }
+
+    /** Gives standard error a moment to take what is queued. Call this before the process ends. */
+    public void awaitErrors() {
+        try {
+            if (errors.isPresent()) {
+                errors.get().awaitWritten(EXIT_TIMEOUT);
+            }
+        } catch (InterruptedException ending) {
+            Thread.currentThread().interrupt();
         }
     }
 
