@@ -30,6 +30,7 @@ public final class TestJvm {
         List<String> words = new ArrayList<>();
         words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         words.addAll(ownFlags("--add-"));
+        words.add("--enable-native-access=ALL-UNNAMED"); // As in the manifest of the jar.
         words.addAll(tuning());
         return words;
     }

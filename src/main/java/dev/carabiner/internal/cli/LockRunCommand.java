@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -43,7 +44,7 @@ import picocli.CommandLine.Spec;
             "The lease is renewed automatically. The command finds the lock, its fencing token and the"
                     + " lease in CARABINER_LOCK, CARABINER_TOKEN and CARABINER_LEASE. A resource that rejects tokens"
                     + " below the highest it has seen is safe even from a command that was suspended. Signals are"
-                    + " forwarded.",
+                    + " forwarded. The lock is held until the command and all processes that it started have ended.",
             "",
             "With --also, these variables describe the first lock, and CARABINER_TOKENS is a JSON object with the"
                     + " token of each lock.",
@@ -55,13 +56,15 @@ import picocli.CommandLine.Spec;
             "64:invalid flag, name or value",
             "69:no member is reachable, or the cluster has no quorum",
             "74:standard output cannot be written (only without a command)",
-            "75:the lock was lost, and the command was terminated",
+            "75:the lock was lost before the command was seen to end",
             "77:missing or invalid credential, or permission denied",
             "127:the command cannot be started"
         })
 final class LockRunCommand implements Callable<Integer> {
     /** The label of the words that are the command. */
     static final String COMMAND = "CMD";
+
+    private static final int HIGHEST_STATUS = 255;
 
     private static final Set<String> NOT_ACQUIRED = Set.of("held", "timeout", "conflict", "too_many", "lost");
 
@@ -71,7 +74,8 @@ final class LockRunCommand implements Callable<Integer> {
     @Parameters(
             index = "1..*",
             paramLabel = COMMAND,
-            description = "The command and its arguments; put -- before it if it has flags of its own.")
+            parameterConsumer = JobWords.class,
+            description = "The command and its arguments. Put the flags of lock before it, and then --.")
     private List<String> words = List.of();
 
     @Option(
@@ -134,6 +138,7 @@ final class LockRunCommand implements Callable<Integer> {
 
     private final Terminal terminal;
     private final CompletableFuture<String> firstSignal = new CompletableFuture<>();
+    private final Set<String> signals = ConcurrentHashMap.newKeySet();
     private volatile Optional<GuardedCommand> running = Optional.empty();
 
     LockRunCommand(Terminal terminal) {
@@ -142,6 +147,10 @@ final class LockRunCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
+        JobWords.check(spec, name, words);
+        if (notAcquired < 0 || notAcquired > HIGHEST_STATUS) {
+            throw refused("-E: " + notAcquired + " (expected: 0 to " + HIGHEST_STATUS + ")");
+        }
         LockOptions options = options();
         Duration graceTime = DurationFlag.parse(spec, "--grace", grace);
         try {
@@ -151,7 +160,9 @@ final class LockRunCommand implements Callable<Integer> {
             return ExitStatus.USAGE;
         }
         Signals.listenToEnds(this::signalled);
-        return new ConnectedCommand(terminal, flags).run(client -> lock(client, options, graceTime));
+        int status = new ConnectedCommand(terminal, flags).run(client -> lock(client, options, graceTime));
+        signals.stream().filter(signal -> Signals.exitStatus(signal) == status).forEach(Signals::dieOf);
+        return status;
     }
 
     private List<String> names() {
@@ -218,6 +229,7 @@ final class LockRunCommand implements Callable<Integer> {
     }
 
     private void signalled(String signal) {
+        signals.add(signal);
         var _ = firstSignal.complete(signal);
         running.ifPresent(command -> command.signal(signal));
     }
@@ -265,10 +277,10 @@ final class LockRunCommand implements Callable<Integer> {
     }
 
     private int hold(LeaseSet set, List<Lease> leases) throws InterruptedException, ExecutionException {
-        leases.forEach(lease -> terminal.out()
+        // On another thread, because a stalled output must not keep the lock from being released.
+        var _ = CompletableFuture.runAsync(() -> leases.forEach(lease -> terminal.out()
                 .println("locked " + TextTable.printable(lease.lock()) + " token=" + lease.token() + " lease="
-                        + lease.leaseId()));
-        terminal.out().flush();
+                        + lease.leaseId())));
         CompletableFuture.anyOf(completed(set.lost()), firstSignal).get();
         Optional<Lease> lost = leases.stream().filter(lease -> !lease.isHeld()).findFirst();
         lost.ifPresent(lease -> terminal.complain(GuardedCommand.called(lease, leases) + " was lost"));

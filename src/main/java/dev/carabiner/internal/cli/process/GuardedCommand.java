@@ -1,7 +1,9 @@
 package dev.carabiner.internal.cli.process;
 
+import static java.util.stream.Collectors.joining;
+
 import dev.carabiner.Lease;
-import dev.carabiner.Lease.Loss;
+import dev.carabiner.internal.cli.process.SignalRelay.Received;
 import dev.carabiner.internal.cli.terminal.ExitStatus;
 import dev.carabiner.internal.cli.terminal.StandardStreams;
 import dev.carabiner.internal.cli.terminal.Terminal;
@@ -10,108 +12,86 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.stream.Collectors;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /**
- * A command that runs under leases. If one of them cannot be kept, the command and the processes
- * that it started get TERM, and then KILL. This happens early enough that all are dead before
- * another client can be granted the lock. After a break, the next holder does not wait for them;
- * the command still gets its grace, because an operator who breaks a lease accepts that.
- *
- * <p>Only descendants of the command are found, not a daemon that has detached itself.
- *
- * <p>An {@link OrphanGuard} does the same if this process dies.
+ * A command that runs under leases. Together with all processes that it starts it is the job, and
+ * no process of the job runs without the lock: {@link #await} returns when the last one has ended.
+ * If a lease cannot be kept, they get TERM, and then KILL, in time before another client can be
+ * granted the lock. A {@link Watchdog} sees to that if this process dies or is suspended.
  */
 public final class GuardedCommand {
-    private static final long POLL_INTERVAL_MILLIS = 20;
-    /**
-     * How much of the lease is left when the last process is killed, because killing takes time
-     * too. For a short lease it is a tenth of the time to live.
-     */
-    private static final Duration KILL_MARGIN = Duration.ofMillis(200);
-
-    private static final int KILL_MARGIN_PART = 10;
-    /**
-     * How long to wait for the processes after KILL. The kernel cannot end one that waits for a
-     * lost disk, for example.
-     */
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+    /** Between two scans, which reap dead orphans, and tell the watchdog of new processes. */
+    private static final Duration SCAN_INTERVAL = Duration.ofSeconds(1);
+    /** How long after the command's end the signal that caused it may become known here. */
+    private static final Duration SIGNAL_DELAY = Duration.ofMillis(200);
+    /** The kernel cannot kill a process that waits for a lost disk, or that belongs to another user. */
     private static final Duration KILL_TIMEOUT = Duration.ofSeconds(5);
 
     private final Terminal terminal;
-    private final List<Lease> leases;
-    private final Process process;
-    private final Duration grace;
-    private final Duration lastMoment;
+    private final LeaseTime time;
+    private final Watchdog watchdog;
     private final ProcessTree tree;
     private final SignalRelay signals;
+    private final long begunNanos = System.nanoTime();
 
-    private GuardedCommand(
-            Terminal terminal, List<Lease> leases, Process process, Optional<OrphanGuard> guard, Limits limits) {
+    // Owned by the thread that awaits the job.
+    private Set<ProcessHandle> scanned;
+    private long scannedNanos = begunNanos;
+
+    private GuardedCommand(Terminal terminal, LeaseTime time, Watchdog watchdog, ProcessTree tree) {
         this.terminal = terminal;
-        this.leases = List.copyOf(leases);
-        this.process = process;
-        this.grace = limits.grace();
-        this.lastMoment = limits.lastMoment();
-        this.tree = new ProcessTree(process.toHandle());
-        this.signals = new SignalRelay(
-                process.toHandle(), tree, guard, () -> leases.stream().allMatch(Lease::isHeld));
-        // Request each future now. One that is first requested after the loss completes a moment
-        // later, and isRunningOut would then cut the grace short.
-        leases.forEach(lease -> {
-            var _ = lease.lost();
-        });
-    }
-
-    /** How long the processes may take to end, and how much of the lease must be left then. */
-    private record Limits(Duration grace, Duration lastMoment) {
-        static Limits of(Duration ttl, Duration grace) {
-            Duration lastMoment = shorter(KILL_MARGIN, ttl.dividedBy(KILL_MARGIN_PART));
-            return new Limits(shorter(grace, ttl.dividedBy(2).minus(lastMoment)), lastMoment);
-        }
-
-        private static Duration shorter(Duration one, Duration other) {
-            return one.compareTo(other) < 0 ? one : other;
-        }
+        this.time = time;
+        this.watchdog = watchdog;
+        this.tree = tree;
+        this.signals = new SignalRelay(tree, watchdog, time::isHeld);
+        this.scanned = Set.of(tree.command().toHandle());
     }
 
     /**
      * Starts the command, with the streams of this process and variables that name the first lock, its
      * token and its lease, and the tokens of all locks.
      *
-     * @param grace the time between TERM and KILL; at most half of {@code ttl}, so that one failed
-     *     renewal does no harm
+     * @param grace the time between TERM and KILL
      */
     public static GuardedCommand start(
             Terminal terminal, List<Lease> leases, List<String> words, Duration ttl, Duration grace)
-            throws IOException, InterruptedException {
-        Limits limits = Limits.of(ttl, grace);
+            throws IOException {
+        LeaseTime time = new LeaseTime(leases, ttl, grace);
         StandardStreams streams = StandardStreams.ofProcess();
-        Lease lease = leases.get(0);
+        ProcessBuilder builder = streams.passTo(ExactCommand.of(words, variables(leases)));
+        Watchdog watchdog = Watchdog.start(leases.getFirst().leaseId(), time.grace());
+        watchdog.watch(Set.of(), time.untilKill());
+        GuardedCommand command;
+        try {
+            command = new GuardedCommand(terminal, time, watchdog, ProcessTree.start(builder));
+        } catch (IOException notStarted) {
+            watchdog.close();
+            throw notStarted;
+        }
+        command.signals.listen();
+        streams.handOver();
+        return command;
+    }
+
+    private static Map<String, String> variables(List<Lease> leases) {
+        Lease first = leases.getFirst();
         JsonObject tokens = new JsonObject();
-        leases.forEach(one -> tokens.put(one.lock(), one.token()));
-        Map<String, String> variables = Map.of(
+        leases.forEach(lease -> tokens.put(lease.lock(), lease.token()));
+        return Map.of(
                 "CARABINER_LOCK",
-                lease.lock(),
+                first.lock(),
                 "CARABINER_TOKEN",
-                Long.toString(lease.token()),
+                Long.toString(first.token()),
                 "CARABINER_TOKENS",
                 tokens.encode(),
                 "CARABINER_LEASE",
-                lease.leaseId());
-        ProcessBuilder builder = streams.passTo(ExactCommand.of(SignalMask.cleared(words), variables));
-        Optional<OrphanGuard> guard = OrphanGuard.start(lease.leaseId(), limits.grace());
-        Process process = builder.start();
-        streams.handOver();
-        GuardedCommand command = new GuardedCommand(terminal, leases, process, guard, limits);
-        command.signals.listen();
-        return command;
+                first.leaseId());
     }
 
     /** Returns what messages call the lock of a lease. They name it only if there are several. */
@@ -119,98 +99,130 @@ public final class GuardedCommand {
         return all.size() == 1 ? "the lock" : "the lock " + TextTable.printable(lease.lock());
     }
 
-    /** Passes on a signal that asks the command to end. */
+    /** Passes on a signal that would end this process. */
     public void signal(String name) {
         signals.end(name);
     }
 
-    /**
-     * Waits for the command to end, and returns the exit status. If the command died of a relayed
-     * signal, this also ends its descendants. The children of a shell would otherwise run without
-     * the lock.
-     */
+    /** Waits for the job to end, and returns the exit status. */
     public int await(Duration atMost) throws InterruptedException {
-        int status = awaitEnd(atMost);
-        if (signals.hasCaused(status)) {
-            end();
+        int status;
+        try {
+            status = supervise(atMost);
+            Optional<String> doubt = time.reasonToDoubt();
+            if (doubt.isPresent()) {
+                terminal.complain(doubt.get() + ": the command may not have finished");
+                status = ExitStatus.LOST;
+            }
+        } catch (MustEnd overdue) {
+            terminal.complain(overdue.getMessage() + ": terminating the command");
+            end(_ -> true);
+            status = ExitStatus.LOST;
         }
-        signals.close();
+        watchdog.close(); // Not after a failure: this process then exits, and the watchdog ends the job.
         return status;
     }
 
-    private int awaitEnd(Duration atMost) throws InterruptedException {
-        long beganNanos = System.nanoTime();
-        while (!process.waitFor(POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS)) {
-            if (Duration.ofNanos(System.nanoTime() - beganNanos).compareTo(atMost) >= 0) {
-                return ended("the time of --at-most is over");
-            }
-            for (Lease lease : leases) {
-                if (!lease.isHeld()) {
-                    return ended(called(lease, leases) + " was lost" + how(lease));
-                } else if (lease.remaining().compareTo(grace.plus(lastMoment)) <= 0) {
-                    return ended(called(lease, leases) + " cannot be renewed");
-                }
-            }
+    /** Waits for what the command has left behind, as flock(1) does. If a signal asks the job to end, ends that too. */
+    private int supervise(Duration atMost) throws InterruptedException, MustEnd {
+        guardUntil(() -> !tree.command().isAlive(), atMost);
+        int status = tree.command().exitValue();
+        long endedNanos = System.nanoTime();
+        guardUntil(() -> tree.hasEnded() || hasPassed(SIGNAL_DELAY, endedNanos), atMost);
+        if (tree.hasEnded()) {
+            return status;
         }
-        return process.exitValue();
+        Optional<Received> cause = signals.causeOf(status).or(signals::request);
+        if (cause.isPresent()) {
+            endAfter(cause.get());
+            return status;
+        }
+        terminal.complain("the command has ended; keeping the lock for " + named(tree.running()));
+        guardUntil(() -> tree.hasEnded() || signals.request().isPresent(), atMost);
+        Optional<Received> request = signals.request();
+        if (request.isPresent()) {
+            endAfter(request.get());
+            return Signals.exitStatus(request.get().name());
+        }
+        return status;
     }
 
-    /**
-     * Returns how the lease was lost. The client learns this a moment after the loss; empty if it
-     * does not.
-     */
-    private static String how(Lease lease) throws InterruptedException {
-        try {
-            Loss loss = lease.lost()
-                    .toCompletionStage()
-                    .toCompletableFuture()
-                    .get(POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
-            return " (" + loss.name().toLowerCase(Locale.ROOT) + ")";
-        } catch (TimeoutException | ExecutionException untold) {
-            return "";
+    private void guardUntil(BooleanSupplier isDone, Duration atMost) throws InterruptedException, MustEnd {
+        while (!isDone.getAsBoolean()) {
+            Optional<String> reason =
+                    hasPassed(atMost, begunNanos) ? Optional.of("the time of --at-most is over") : time.reasonToEnd();
+            if (reason.isPresent()) {
+                throw new MustEnd(reason.get());
+            }
+            poll();
         }
     }
 
-    private int ended(String reason) throws InterruptedException {
-        terminal.complain(reason + ": terminating the command");
-        end();
-        return ExitStatus.LOST;
+    /** Keeps the watchdog up to date, and waits a moment. Polls, because no event tells of most processes. */
+    private void poll() throws InterruptedException {
+        if (hasPassed(SCAN_INTERVAL, scannedNanos)) {
+            scanned = tree.running();
+            scannedNanos = System.nanoTime();
+        }
+        watchdog.watch(scanned, time.untilKill());
+        if (tree.command().isAlive()) {
+            var _ = tree.command().waitFor(POLL_INTERVAL);
+        } else {
+            Thread.sleep(POLL_INTERVAL);
+        }
+    }
+
+    /** Many programs take a second TERM as the order to stop at once, so each gets only one. */
+    private void endAfter(Received signal) throws InterruptedException {
+        end(process -> !(signal.name().equals("TERM") && signal.hasReached(process)));
     }
 
     /** Ends the processes that still run: TERM first, and KILL after the grace. */
-    private void end() throws InterruptedException {
-        long asked = System.nanoTime();
-        tree.running().forEach(ProcessHandle::destroy);
-        var _ = signals.resume();
-        signals.endGrace();
-        while (!tree.running().isEmpty() && !isTimeUp(asked)) {
-            Thread.sleep(POLL_INTERVAL_MILLIS); // Polls, because not all of these processes are children of this one.
+    private void end(Predicate<ProcessHandle> needsTerm) throws InterruptedException {
+        long askedNanos = System.nanoTime();
+        watchdog.endGrace();
+        if (time.untilKill().isPositive()) { // Otherwise a suspended process must not run again.
+            Set<ProcessHandle> running = tree.running();
+            running.stream().filter(needsTerm).forEach(ProcessHandle::destroy);
+            running.forEach(process -> Signals.send("CONT", process));
+        }
+        while (!tree.hasEnded()
+                && !hasPassed(time.grace(), askedNanos)
+                && time.untilKill().isPositive()) {
+            poll();
         }
         kill();
     }
 
-    /** Repeats KILL, because a process may start another just before it dies. */
+    /** Repeats KILL, because a process may start another just before it dies. A survivor keeps the lock. */
     private void kill() throws InterruptedException {
-        long begun = System.nanoTime();
-        Set<ProcessHandle> running = tree.running();
-        while (!running.isEmpty() && System.nanoTime() - begun < KILL_TIMEOUT.toNanos()) {
-            running.forEach(ProcessHandle::destroyForcibly);
-            Thread.sleep(POLL_INTERVAL_MILLIS);
-            running = tree.running();
+        long killedNanos = System.nanoTime();
+        while (!tree.hasEnded() && !hasPassed(KILL_TIMEOUT, killedNanos)) {
+            tree.running().forEach(ProcessHandle::destroyForcibly);
+            Thread.sleep(POLL_INTERVAL);
         }
-        if (!running.isEmpty()) {
-            terminal.complain("still running after KILL: "
-                    + running.stream().map(one -> "process " + one.pid()).collect(Collectors.joining(", ")));
+        if (!tree.hasEnded()) {
+            terminal.complain("still running after KILL: " + named(tree.running()));
+        }
+        while (!tree.hasEnded() && time.isHeld()) {
+            poll();
         }
     }
 
-    private boolean isTimeUp(long askedNanos) {
-        return System.nanoTime() - askedNanos >= grace.toNanos()
-                || leases.stream().anyMatch(this::isRunningOut);
+    private static boolean hasPassed(Duration time, long sinceNanos) {
+        return Duration.ofNanos(System.nanoTime() - sinceNanos).compareTo(time) >= 0;
     }
 
-    private boolean isRunningOut(Lease lease) {
-        boolean wasEndedByOthers = lease.lost().isComplete() && lease.lost().result() != Loss.EXPIRED;
-        return !wasEndedByOthers && lease.remaining().compareTo(lastMoment) <= 0;
+    private static String named(Set<ProcessHandle> processes) {
+        return processes.stream().sorted().map(one -> "process " + one.pid()).collect(joining(", "));
+    }
+
+    /** The job may not go on; the message says why. */
+    private static final class MustEnd extends Exception {
+        private static final long serialVersionUID = 1;
+
+        MustEnd(String reason) {
+            super(reason);
+        }
     }
 }

@@ -10,30 +10,17 @@ import java.util.Optional;
  * What the kernel says of a process in {@code /proc/PID/stat}. Known on Linux only.
  *
  * @param state a letter, such as R, S, or Z for a zombie
- * @param group its process group
- * @param foregroundGroup the group that receives the signals of keys at its terminal; -1
- *     without one
  * @param threads how many threads it has
  */
-record ProcessStat(char state, int group, int foregroundGroup, int threads) {
+record ProcessStat(char state, int threads) {
     private static final int STATE = 0;
-    private static final int GROUP = 2;
-    private static final int FOREGROUND_GROUP = 5;
     private static final int THREADS = 17;
-
-    static Optional<ProcessStat> ofSelf() {
-        return read("self");
-    }
 
     /** Returns nothing if there is no such process, or if this is not Linux. */
     static Optional<ProcessStat> of(long pid) {
-        return read(Long.toString(pid));
-    }
-
-    private static Optional<ProcessStat> read(String process) {
         try {
             // The name of the program is in there as it is, and need not be UTF-8.
-            return Optional.of(parse(Files.readString(Path.of("/proc", process, "stat"), StandardCharsets.ISO_8859_1)));
+            return Optional.of(parse(Files.readString(Path.of("/proc/" + pid + "/stat"), StandardCharsets.ISO_8859_1)));
         } catch (IOException gone) {
             return Optional.empty();
         }
@@ -42,11 +29,7 @@ record ProcessStat(char state, int group, int foregroundGroup, int threads) {
     /** Skips the name of the program, which stands in brackets and may contain some itself. */
     static ProcessStat parse(String line) {
         String[] fields = line.substring(line.lastIndexOf(')') + 2).split(" ", -1);
-        return new ProcessStat(
-                fields[STATE].charAt(0),
-                Integer.parseInt(fields[GROUP]),
-                Integer.parseInt(fields[FOREGROUND_GROUP]),
-                Integer.parseInt(fields[THREADS]));
+        return new ProcessStat(fields[STATE].charAt(0), Integer.parseInt(fields[THREADS]));
     }
 
     /**

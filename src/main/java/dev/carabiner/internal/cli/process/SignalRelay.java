@@ -1,39 +1,47 @@
 package dev.carabiner.internal.cli.process;
 
-import java.io.IOException;
 import java.time.Duration;
-import java.util.Collection;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * Passes the signals of this process on to a command, through the command's {@link OrphanGuard}.
- * Without a shell there is no guard, and the command gets TERM in place of each signal that would
- * end it. Each signal comes on a thread of its own.
+ * Passes the signals of this process on to a command, unless they went to the whole process group
+ * and so have reached it already, as those of a terminal do. Each signal comes on a thread of its own.
  */
 final class SignalRelay {
+    /** The time for a sender such as systemd or timeout(1), which signals this process first, and then the rest. */
+    private static final Duration GROUP_DELAY = Duration.ofMillis(50);
+
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(1);
-    private static final long POLL_INTERVAL_MILLIS = 5;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
-    private static final System.Logger LOG = System.getLogger(SignalRelay.class.getName());
-
-    private final ProcessHandle command;
     private final ProcessTree tree;
-    private final Optional<OrphanGuard> guard;
+    private final ProcessHandle command;
+    private final Watchdog witness;
     private final BooleanSupplier mayRun;
-    private final Set<Integer> statuses = ConcurrentHashMap.newKeySet();
 
-    /**
-     * @param tree the processes of the command
-     * @param mayRun whether a command that was suspended may go on
-     */
-    SignalRelay(ProcessHandle command, ProcessTree tree, Optional<OrphanGuard> guard, BooleanSupplier mayRun) {
-        this.command = command;
+    /** The signals that are in their {@link #GROUP_DELAY}. Two of one name merge, as in the kernel. */
+    private final Set<String> pending = ConcurrentHashMap.newKeySet();
+    /** The latest of each name among the signals that end a process. */
+    private final Map<String, Received> ends = new ConcurrentHashMap<>();
+
+    private volatile Optional<Received> request = Optional.empty();
+
+    /** A signal that this process has received. */
+    record Received(String name, boolean byGroup) {
+        boolean hasReached(ProcessHandle process) {
+            return byGroup && Libc.isInOurGroup(process);
+        }
+    }
+
+    /** @param mayRun whether a command that was suspended may go on */
+    SignalRelay(ProcessTree tree, Watchdog witness, BooleanSupplier mayRun) {
         this.tree = tree;
-        this.guard = guard;
+        this.command = tree.command().toHandle();
+        this.witness = witness;
         this.mayRun = mayRun;
     }
 
@@ -42,99 +50,90 @@ final class SignalRelay {
      * started, because until then they shall have their usual effect on this process.
      */
     void listen() {
-        boolean _ = order(shell -> shell.watch(command));
+        witness.witness();
         Signals.listenToOthers(this::notify, this::suspend);
     }
 
-    /**
-     * Passes on a signal that asks the command to end, unless the terminal has sent it there too.
-     */
+    /** Passes on a signal that ends a process, unless that gives it another meaning. */
     void end(String name) {
-        if (Signals.isFromTerminal(name)) {
-            return;
-        }
-        tree.scan(); // Some of these processes may lose their parent now.
-        statuses.add(Signals.exitStatus(name));
-        if (!send(name, Set.of(command))) {
-            boolean asked = command.destroy();
-            LOG.log(System.Logger.Level.DEBUG, "TERM in place of {0}: {1}", name, asked);
-        }
+        receive(name).ifPresent(signal -> {
+            ends.put(name, signal);
+            if (Signals.isRequest(name)) {
+                request = Optional.of(signal);
+            }
+            pass(signal);
+        });
     }
 
-    /** Whether the exit status of the command says that a signal ended it that was passed on. */
-    boolean hasCaused(int status) {
-        return statuses.contains(status);
+    /** Returns the latest signal by which a person or a supervisor asked this process to end. */
+    Optional<Received> request() {
+        return request;
+    }
+
+    /** Returns the signal that this exit status of the command names, if this process received it. */
+    Optional<Received> causeOf(int status) {
+        return ends.values().stream()
+                .filter(signal -> Signals.exitStatus(signal.name()) == status)
+                .findAny();
     }
 
     private void notify(String name) {
-        if (name.equals("CONT")) {
-            var _ = mayRun.getAsBoolean() && resume();
-        } else if (!Signals.isFromTerminal(name)) {
-            var _ = send(name, Set.of(command));
+        if (!name.equals("CONT")) {
+            receive(name).ifPresent(this::pass);
+            return;
+        }
+        pending.removeIf(Signals::isSuspension);
+        if (mayRun.getAsBoolean()) {
+            tree.running().forEach(one -> Signals.send("CONT", one));
         }
     }
 
     /**
-     * Suspends the command's processes, and then this process, which stops renewing the lock. If
-     * the signal came from a terminal, the command has received it too, and may ignore it. This
-     * process suspends itself only if the command has stopped within a second.
+     * Suspends the job, and then this process, which stops renewing the lock. A command that has
+     * received the signal itself may first tidy its terminal, or refuse. If it does not stop within a
+     * second, neither does this process.
      */
     private void suspend(String name) {
-        var _ = Signals.isFromTerminal(name) || send("STOP", tree.running());
-        try {
-            if (isSuspendedSoon()) {
-                var _ = send("STOP", Set.of(ProcessHandle.current()));
-            }
-        } catch (InterruptedException ending) {
-            Thread.currentThread().interrupt();
-        }
+        receive(name)
+                .filter(signal -> !signal.hasReached(command) || stopsSoon())
+                .ifPresent(_ -> {
+                    tree.running().forEach(one -> Signals.send("STOP", one));
+                    Signals.send("STOP", ProcessHandle.current());
+                });
     }
 
-    private boolean isSuspendedSoon() throws InterruptedException {
+    private boolean stopsSoon() {
         long begun = System.nanoTime();
-        while (!ProcessStat.of(command.pid()).map(ProcessStat::isSuspended).orElse(false)) {
+        while (!ProcessStat.of(command.pid()).map(ProcessStat::isSuspended).orElse(true)) {
             if (System.nanoTime() - begun >= STOP_TIMEOUT.toNanos()) {
                 return false;
             }
-            TimeUnit.MILLISECONDS.sleep(POLL_INTERVAL_MILLIS);
+            pause(POLL_INTERVAL);
         }
         return true;
     }
 
-    /** Lets suspended processes go on, also so that they can end when they are asked to. */
-    boolean resume() {
-        Set<ProcessHandle> running = tree.running();
-        return running.isEmpty() || send("CONT", running);
+    /** Returns nothing if the signal merges with an earlier one, or if CONT cancels it. */
+    private Optional<Received> receive(String name) {
+        if (!pending.add(name)) {
+            return Optional.empty();
+        }
+        pause(GROUP_DELAY);
+        boolean stands = pending.remove(name);
+        return Optional.of(new Received(name, witness.hasReceived(name))).filter(_ -> stands);
     }
 
-    private boolean send(String signal, Collection<ProcessHandle> processes) {
-        return order(shell -> shell.signal(signal, processes));
-    }
-
-    /** From now on, if this process dies, the command is killed at once. */
-    void endGrace() {
-        boolean _ = order(OrphanGuard::endGrace);
-    }
-
-    /** Must be called when the command has ended. Signals then have no effect. */
-    void close() {
-        boolean _ = order(OrphanGuard::close);
-    }
-
-    private boolean order(Order order) {
-        try {
-            if (guard.isPresent()) {
-                order.to(guard.get());
-            }
-            return guard.isPresent();
-        } catch (IOException gone) {
-            LOG.log(System.Logger.Level.DEBUG, "the guard of the command has ended", gone);
-            return false;
+    private void pass(Received signal) {
+        if (!signal.hasReached(command)) {
+            Signals.send(signal.name(), command);
         }
     }
 
-    @FunctionalInterface
-    private interface Order {
-        void to(OrphanGuard guard) throws IOException;
+    private static void pause(Duration time) {
+        try {
+            Thread.sleep(time);
+        } catch (InterruptedException ending) {
+            Thread.currentThread().interrupt();
+        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.cli.process;
 
+import dev.carabiner.internal.cli.terminal.StandardStreams;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -36,9 +37,6 @@ public final class Signals {
     /** These suspend a process. */
     private static final Set<String> SUSPENSIONS = Set.of("TSTP", "TTIN", "TTOU");
 
-    /** A terminal sends these to all processes in its foreground. */
-    private static final Set<String> FROM_TERMINAL = Set.of("INT", "TSTP", "WINCH");
-
     /**
      * The JVM always installs a handler for this signal, but needs it only for the flight recorder.
      * If another process sent the signal, that handler would crash the JVM.
@@ -65,11 +63,50 @@ public final class Signals {
 
     /**
      * From now on tells the listeners of signals that have no effect on a process that does not use
-     * them, and of those that suspend it.
+     * them, and of those that suspend it. Ignores QUIT, because a thread dump into a stalled
+     * stream would stop all threads.
      */
     static void listenToOthers(Consumer<String> notices, Consumer<String> suspensions) {
         unused(NOTICES).forEach(name -> listen(name, notices));
         unused(SUSPENSIONS).forEach(name -> listen(name, suspensions));
+        Libc.ignore(number("QUIT"));
+    }
+
+    /** Returns the names of this system's signals that may be passed on. */
+    static Stream<String> relayed() {
+        return Stream.of(REQUESTS, OTHER_ENDS, NOTICES, SUSPENSIONS)
+                .flatMap(Set::stream)
+                .filter(name -> number(name) != 0);
+    }
+
+    static boolean isRequest(String name) {
+        return REQUESTS.contains(name);
+    }
+
+    static boolean isSuspension(String name) {
+        return SUSPENSIONS.contains(name);
+    }
+
+    /** Sends a signal. On a system without signals, a request ends the process, and the others do nothing. */
+    static void send(String name, ProcessHandle process) {
+        if (!Libc.HAS_SIGNALS) {
+            var _ = isRequest(name) && process.destroy();
+        } else if (process.isAlive()) { // Otherwise another process may have its id by now.
+            Libc.kill(process, number(name));
+        }
+    }
+
+    /**
+     * Ends this process by a request that it has received. A shell stops its script after Ctrl-C only
+     * if the command dies of the signal, not if it exits with the same status. Returns for other signals,
+     * which might dump core, and in the first process of a container, which cannot die so.
+     */
+    public static void dieOf(String name) {
+        if (isRequest(name)) {
+            StandardStreams.ofProcess().awaitErrors();
+            Libc.restoreDefault(number(name));
+            Libc.kill(ProcessHandle.current(), number(name));
+        }
     }
 
     private static void listen(String name, Consumer<String> listener) {
@@ -90,13 +127,6 @@ public final class Signals {
         return names.stream()
                 .filter(name -> name.equals(OF_THE_RECORDER) ? !isRecording() : !used.testBit(number(name)))
                 .toList();
-    }
-
-    /**
-     * Whether the parent of this process has it ignore a signal, as for a job in the background.
-     */
-    static boolean isIgnored(String name) {
-        return marked("SigIgn:").testBit(number(name));
     }
 
     /**
@@ -164,17 +194,5 @@ public final class Signals {
     /** Returns the exit status that a shell reports for a process that this signal has ended. */
     public static int exitStatus(String name) {
         return 128 + number(name);
-    }
-
-    /**
-     * Whether the children of this process have received the signal too, because it came from a
-     * terminal, such as by Ctrl-C. Passing it on would deliver it twice. Known on Linux only;
-     * elsewhere false.
-     */
-    static boolean isFromTerminal(String name) {
-        return FROM_TERMINAL.contains(name)
-                && ProcessStat.ofSelf()
-                        .filter(self -> self.group() == self.foregroundGroup())
-                        .isPresent();
     }
 }

@@ -1,6 +1,6 @@
 /**
  * Supervises a command that runs under a lease: starts it, relays signals to it, and ends it with
- * its descendants before the lease ends.
+ * all that it has started before the lease ends.
  *
  * <p>May use {@code dev.carabiner}, {@code base.text} and {@code cli.terminal}.
  *

@@ -13,14 +13,14 @@ class ProcessStatTest {
     @ValueSource(strings = {"(java)", "(a b)", "(a) Z 1 (b)", "(())", "(\n)", "(caf\u00e9)"})
     void parse_skipsAnyNameOfAProgram(String name) {
         assertThat(ProcessStat.parse("17 " + name + " S 1 16 15 34816 14" + AFTER_TERMINAL + "3 0 151793"))
-                .isEqualTo(new ProcessStat('S', 16, 14, 3));
+                .isEqualTo(new ProcessStat('S', 3));
     }
 
     @Test
     void isDead_ofAZombie_unlessOnlyItsFirstThreadHasEnded() {
-        assertThat(new ProcessStat('Z', 16, -1, 1).isDead()).isTrue();
-        assertThat(new ProcessStat('X', 16, -1, 1).isDead()).isTrue();
-        assertThat(new ProcessStat('Z', 16, -1, 2).isDead()).isFalse();
-        assertThat(new ProcessStat('D', 16, -1, 1).isDead()).isFalse();
+        assertThat(new ProcessStat('Z', 1).isDead()).isTrue();
+        assertThat(new ProcessStat('X', 1).isDead()).isTrue();
+        assertThat(new ProcessStat('Z', 2).isDead()).isFalse();
+        assertThat(new ProcessStat('D', 1).isDead()).isFalse();
     }
 }

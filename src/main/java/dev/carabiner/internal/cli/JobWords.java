@@ -1,0 +1,53 @@
+package dev.carabiner.internal.cli;
+
+import dev.carabiner.internal.cli.terminal.TextTable;
+import java.util.List;
+import java.util.Optional;
+import java.util.Stack;
+import picocli.CommandLine.IParameterConsumer;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+
+/** Tells the command of {@code carabiner lock} from its flags: all words from the command's first on belong to it. */
+final class JobWords implements IParameterConsumer {
+    private static final String END_OF_FLAGS = "--";
+
+    @Override
+    @SuppressWarnings("JdkObsolete") // The type is picocli's.
+    public void consumeParameters(Stack<String> rest, ArgSpec words, CommandSpec lock) {
+        var _ = words.setValue(List.copyOf(rest.reversed()));
+        rest.clear();
+    }
+
+    /** Refuses a call that could mean two things. */
+    static void check(CommandSpec lock, String name, List<String> words) {
+        List<String> all = lock.commandLine().getParseResult().originalArgs();
+        if (!all.subList(0, all.size() - words.size()).contains(END_OF_FLAGS)) {
+            Optional<String> flag =
+                    words.stream().filter(word -> isFlagOf(lock, word)).findFirst();
+            if (flag.isPresent()) {
+                // Without its value, which may be a credential.
+                throw new ParameterException(
+                        lock.commandLine(),
+                        withoutValue(flag.get()) + ": could be meant for lock or for "
+                                + TextTable.printable(words.getFirst())
+                                + " (expected: the flags of lock, then --, then the command)");
+            }
+        } else if (words.isEmpty() && !(name.startsWith("-") && all.getLast().equals(name))) {
+            // An unset variable causes this. Only a name that looks like a flag needs -- without a command.
+            throw new ParameterException(
+                    lock.commandLine(),
+                    LockRunCommand.COMMAND + ": missing (expected: a name, and a command after --;"
+                            + " to hold the lock without a command, leave out --)");
+        }
+    }
+
+    private static boolean isFlagOf(CommandSpec lock, String word) {
+        return word.equals(END_OF_FLAGS) || lock.optionsMap().containsKey(withoutValue(word));
+    }
+
+    private static String withoutValue(String word) {
+        return word.matches("-E\\d+") ? "-E" : word.split("=", 2)[0];
+    }
+}
