@@ -13,9 +13,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 
 /** A running reverse proxy in front of one member. */
-final class ProxyProcess implements AutoCloseable {
+public final class ProxyProcess implements AutoCloseable {
     private static final String CONFIGURATION = "proxy.conf";
     private static final String LOG = "log";
 
@@ -35,8 +36,27 @@ final class ProxyProcess implements AutoCloseable {
 
     /** Starts a proxy with its files in this directory. Ends the test if the program is missing. */
     static ProxyProcess start(ProxyProgram program, Path directory, int member) throws Exception {
+        return start(program, directory, member, UnaryOperator.identity());
+    }
+
+    /** Starts nginx with the member under {@code /tools}, as the page "Behind a proxy" describes it. */
+    public static ProxyProcess startWithPrefix(Path directory, int member) throws Exception {
+        String map = Page.named("proxies").blocks("nginx").get(1);
+        return start(
+                ProxyProgram.NGINX,
+                directory,
+                member,
+                usual -> usual.replace("upstream carabiner", map + "upstream carabiner")
+                        .replace("location /", "location /tools/")
+                        .replace("http://carabiner", "http://carabiner$below_tools")
+                        .replace("X-Forwarded-Prefix \"\"", "X-Forwarded-Prefix /tools"));
+    }
+
+    private static ProxyProcess start(ProxyProgram program, Path directory, int member, UnaryOperator<String> edit)
+            throws Exception {
         int port = TestCluster.freePorts(1).element();
-        Path file = Files.writeString(directory.resolve(CONFIGURATION), program.configuration(List.of(port), member));
+        String configuration = edit.apply(program.configuration(List.of(port), member));
+        Path file = Files.writeString(directory.resolve(CONFIGURATION), configuration);
         ProcessBuilder builder = new ProcessBuilder(program.command(file))
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
@@ -54,7 +74,7 @@ final class ProxyProcess implements AutoCloseable {
         }
     }
 
-    int port() {
+    public int port() {
         return port;
     }
 

@@ -56,8 +56,9 @@ public final class Browser {
      * Starts a browser with an empty page.
      *
      * @param profile an empty folder, which must outlive the browser
+     * @param switches further ones for Chromium's command line
      */
-    public static Browser start(Vertx vertx, Path profile) throws Exception {
+    public static Browser start(Vertx vertx, Path profile, String... switches) throws Exception {
         List<String> command = new ArrayList<>(List.of(
                 PROGRAM,
                 "--headless=new",
@@ -71,6 +72,7 @@ public final class Browser {
         if ("root".equals(System.getProperty("user.name"))) {
             command.add("--no-sandbox"); // Chromium refuses to start otherwise.
         }
+        command.addAll(List.of(switches));
         command.add("about:blank");
         Process process = new ProcessBuilder(command)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)

@@ -36,7 +36,7 @@ public final class TestGatewaySettings {
         return copy(settings, OptionalInt.empty(), settings.rate(), settings.guard(), settings.auth());
     }
 
-    static GatewaySettings withAuth(GatewaySettings settings, AuthOptions auth) {
+    public static GatewaySettings withAuth(GatewaySettings settings, AuthOptions auth) {
         return copy(settings, settings.port(), settings.rate(), settings.guard(), auth);
     }
 
