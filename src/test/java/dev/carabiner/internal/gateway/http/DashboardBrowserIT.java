@@ -5,67 +5,34 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.internal.access.NewToken;
 import dev.carabiner.internal.base.text.ShellWords;
-import dev.carabiner.internal.gateway.server.ScriptedGateways;
-import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import io.vertx.junit5.VertxExtension;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The dashboard in a browser: that it never shows something wrong as if it were right. */
-@ExtendWith(VertxExtension.class)
 class DashboardBrowserIT {
     private static final String LOST = "lost: no quorum, 1 of 3 voters are present,"
             + " missing 127.0.0.1:5902, 127.0.0.1:5903: nothing is granted, renewed or released. Stop all members";
     private static final String STATES = "[...document.querySelectorAll('#members .state')].map(it => it.textContent)";
     private static final String UP_FOR = "[...document.querySelectorAll('#members .age')].map(it => it.textContent)";
 
-    @TempDir
-    private static Path profile;
+    @RegisterExtension
+    final ShopPage page = new ShopPage();
 
-    private static Vertx vertx;
-    private static Browser browser;
-
+    private Browser browser;
     private ShopMember member;
 
-    @BeforeAll
-    static void startBrowser(Vertx unclustered) throws Exception {
-        Browser.require();
-        vertx = unclustered;
-        browser = Browser.start(vertx, profile);
-    }
-
-    @AfterAll
-    static void endBrowser() throws Exception {
-        if (browser != null) {
-            browser.end();
-        }
-    }
-
     @BeforeEach
-    void openMember() throws Exception {
-        browser.show(1_280, "light");
-        member = ShopMember.open(vertx);
-    }
-
-    @AfterEach
-    void closeMember() throws Exception {
-        assertThat(browser.faults()).isEmpty();
-        browser.open("about:blank");
-        member.close();
+    void takeBrowserAndMember() {
+        browser = page.browser;
+        member = page.member;
     }
 
     private void open() throws Exception {
@@ -96,7 +63,7 @@ class DashboardBrowserIT {
     }
 
     /** The texts that the page shows in the colour of health. */
-    private static String green() throws Exception {
+    private String green() throws Exception {
         return browser.evaluate("[...document.querySelectorAll('body *')].filter(one => one.checkVisibility()"
                 + " && getComputedStyle(one).color === 'rgb(20, 113, 63)').map(one => one.textContent).join()");
     }
@@ -345,29 +312,27 @@ class DashboardBrowserIT {
     }
 
     @Test
-    void memberThatAsksForAToken_getsTheOneThatIsEntered(@TempDir Path folder) throws Exception {
+    void memberThatAsksForAToken_getsTheOneThatIsEntered() throws Exception {
         NewToken token = NewToken.of("ops", List.of("lock:read:lock/"), Optional.empty());
-        Path tokens = Files.writeString(folder.resolve("tokens.yaml"), "tokens:\n" + token.yaml());
-        member.close();
-        member = ShopMember.open(vertx, ScriptedGateways.askingForTokens(ShopMember.SETTINGS, tokens));
+        page.requireTokens(token);
+        member = page.member;
         open();
 
         browser.awaitText("login", "requires a token");
-        signIn("wrong");
+        page.signIn("wrong");
         browser.awaitText("login", "The member refuses this token");
-        signIn(token.token());
+        page.signIn(token.token());
 
         browser.awaitText("locks-count", "47 locks in lock/");
         assertThat(browser.text("login")).isEmpty();
     }
 
     @Test
-    void link_waitsForTheToken_andItsSearchCoversEachPrefixOfIt(@TempDir Path folder) throws Exception {
+    void link_waitsForTheToken_andItsSearchCoversEachPrefixOfIt() throws Exception {
         List<String> scopes = List.of("lock:read:jobs/", "lock:read:lock/", "lock:read:lock/0");
         NewToken token = NewToken.of("ops", scopes, Optional.empty());
-        Path tokens = Files.writeString(folder.resolve("tokens.yaml"), "tokens:\n" + token.yaml());
-        member.close();
-        member = ShopMember.open(vertx, ScriptedGateways.askingForTokens(ShopMember.SETTINGS, tokens));
+        page.requireTokens(token);
+        member = page.member;
         member.answer("lock.get", ShopDocuments.lock(42));
         member.script(
                 "lock.list",
@@ -377,7 +342,7 @@ class DashboardBrowserIT {
         browser.awaitText("login", "requires a token");
         assertThat(browser.evaluate("document.activeElement.id")).isEqualTo("token");
         assertThat(browser.text("lock")).isEmpty();
-        signIn(token.token());
+        page.signIn(token.token());
 
         browser.awaitText("lock-holders", "1042");
         browser.awaitText("locks-count", "1 lock in jobs/, lock/");
@@ -427,12 +392,11 @@ class DashboardBrowserIT {
     }
 
     @Test
-    void memberThatCannotJoin_showsTheCommand_andTheButtonToAnAdminOnly(@TempDir Path folder) throws Exception {
+    void memberThatCannotJoin_showsTheCommand_andTheButtonToAnAdminOnly() throws Exception {
         NewToken viewer = NewToken.of("viewer", List.of("ring:read"), Optional.empty());
         NewToken admin = NewToken.of("ops", List.of("admin"), Optional.empty());
-        Path tokens = Files.writeString(folder.resolve("tokens.yaml"), "tokens:\n" + viewer.yaml() + admin.yaml());
-        member.close();
-        member = ShopMember.open(vertx, ScriptedGateways.askingForTokens(ShopMember.SETTINGS, tokens));
+        page.requireTokens(viewer, admin);
+        member = page.member;
         member.operations.welcome = Optional.empty();
         member.answer("cluster.get", waitingFor("node-2"));
         member.answer("cluster.beginAnew", JsonObject.of("group", "new"));
@@ -440,7 +404,7 @@ class DashboardBrowserIT {
         for (NewToken token : List.of(viewer, admin)) {
             open();
             browser.awaitText("login", "requires a token");
-            signIn(token.token());
+            page.signIn(token.token());
             browser.awaitText("recovery", "--begin-anew node-2");
             assertThat(browser.text("recovery"))
                     .contains("CARABINER_CREDENTIAL")
@@ -451,11 +415,6 @@ class DashboardBrowserIT {
         browser.type("anew-reason", "drill");
         browser.click("#anew-go");
         browser.awaitText("anew-result", "has begun anew from node-2");
-    }
-
-    private static void signIn(String token) throws Exception {
-        browser.type("token", token);
-        browser.click("#login button");
     }
 
     @Test

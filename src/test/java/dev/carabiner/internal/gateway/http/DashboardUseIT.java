@@ -9,63 +9,32 @@ import dev.carabiner.internal.gateway.Await;
 import dev.carabiner.ring.RingHash;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import io.vertx.junit5.VertxExtension;
 import java.io.InputStream;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The dashboard in a browser: what people do with it, and whether everybody can. */
-@ExtendWith(VertxExtension.class)
 class DashboardUseIT {
-    @TempDir
-    private static Path profile;
+    @RegisterExtension
+    final ShopPage page = new ShopPage();
 
-    private static Vertx vertx;
-    private static Browser browser;
-
+    private Browser browser;
     private ShopMember member;
 
-    @BeforeAll
-    static void startBrowser(Vertx unclustered) throws Exception {
-        Browser.require();
-        vertx = unclustered;
-        browser = Browser.start(vertx, profile);
-    }
-
-    @AfterAll
-    static void endBrowser() throws Exception {
-        if (browser != null) {
-            browser.end();
-        }
-    }
-
     @BeforeEach
-    void openMember() throws Exception {
-        browser.show(1_280, "light");
-        member = ShopMember.open(vertx);
-    }
-
-    @AfterEach
-    void closeMember() throws Exception {
-        assertThat(browser.faults()).isEmpty();
-        browser.open("about:blank");
-        member.close();
+    void takeBrowserAndMember() {
+        browser = page.browser;
+        member = page.member;
     }
 
     private void open() throws Exception {
@@ -80,6 +49,7 @@ class DashboardUseIT {
     @Test
     void manyLocksAndMembers_areAllThere_andASelectionStays() throws Exception {
         member.haveLocks(10_000);
+        member.script("lock.get", ShopDocuments::lockNamed);
         member.haveMembers(100);
         open();
         browser.awaitText("locks-count", "10,000 locks");
@@ -223,7 +193,7 @@ class DashboardUseIT {
         browser.awaitValue(badges, expected);
     }
 
-    private static String timeLeft() throws Exception {
+    private String timeLeft() throws Exception {
         return browser.evaluate("document.querySelector('#locks .left').textContent");
     }
 
@@ -253,7 +223,7 @@ class DashboardUseIT {
         assertThat(obstacles()).isEqualTo("serious: ");
     }
 
-    private static String obstacles() throws Exception {
+    private String obstacles() throws Exception {
         return browser.evaluate("'serious: ' + (await axe.run()).violations"
                 + ".filter(({ impact }) => impact === 'serious' || impact === 'critical')"
                 + ".map(({ id, nodes }) => id + ' at ' + nodes.map(({ target }) => target)).join('; ')");
@@ -334,7 +304,7 @@ class DashboardUseIT {
         assertThat(flashing()).as("only the new member has got ranges").isEqualTo("node-4");
     }
 
-    private static String flashing() throws Exception {
+    private String flashing() throws Exception {
         return browser.evaluate("[...document.querySelectorAll('#ring .flash[d^=M]')]"
                 + ".map(path => path.textContent.replace(/:.*/, '')).join()");
     }

@@ -88,6 +88,11 @@ final class ShopDocuments {
         return String.format("lock/%05d", number);
     }
 
+    /** The response to {@code lock.get} for a lock of the list. */
+    static JsonObject lockNamed(JsonObject args) {
+        return lock(Integer.parseInt(args.getString("lock").substring("lock/".length())));
+    }
+
     static JsonObject lock(int number) {
         JsonObject holder = new JsonObject()
                 .put("holder", "holder " + number)
