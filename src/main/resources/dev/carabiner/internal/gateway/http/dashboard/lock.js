@@ -110,7 +110,7 @@ export class Lock {
           ? `${number(lock.waiting)} are waiting. These are the first ${lock.waiters.length}:`
           : `${count(lock.waiting, 'request is waiting', 'requests are waiting')}, in queue order:`,
     );
-    at('break').hidden = lock.holders.length === 0 || !at('break-form').hidden;
+    at('break').hidden = lock.holders.length === 0 || !at('break-form').hidden || !this.#page.session.isAdmin;
   }
 
   #updateHolder(made, holder) {

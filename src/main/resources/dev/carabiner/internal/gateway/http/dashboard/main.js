@@ -63,6 +63,7 @@ function showAll() {
     [health, deadlocks, glance, load, members, ring, locks, lock, partitions].forEach(part => part.show());
     write(at('cluster-events-note'), gapIn('members', 'ring'));
     write(at('lock-events-note'), gapIn('locks:'));
+    at('metrics').hidden = session.wantsToken || session.token !== null; // A link cannot send a token.
   }
 }
 
@@ -171,7 +172,7 @@ function heard(event, data) {
 let wasConnected = null;
 
 session.onChange(() => {
-  if (session.isConnected && wasConnected !== true) {
+  if (session.isConnected) {
     [...refusals.keys()].forEach(topic => (kindOf(topic) === 'locks:' ? watchLocks() : watch(topic)));
     chooseRoots();
     [page.cluster, page.members, page.ring, page.locks, locks].forEach(source => source.refresh());

@@ -98,7 +98,7 @@ export class Members {
         .filter(Boolean)
         .join(', '),
     );
-    row.drain.hidden = !member.isUp || this.#page.isOutage() || member.state !== 'active';
+    row.drain.hidden = !member.isUp || this.#page.isOutage() || member.state !== 'active' || !session.isAdmin;
     const url = isWebAddress(member.http) && row.here.hidden ? member.http : '';
     if (row.url !== url) {
       row.url = url;

@@ -8,7 +8,12 @@ const PATIENCE = 1_500;
 const CHECK_INTERVAL = 2_500;
 const REQUEST_TIMEOUT = 10_000;
 
-/** The page of a member works with this member only: its policy forbids it to speak to others. */
+/**
+ * The page of a member works with this member only: its policy forbids it to speak to others.
+ *
+ * It also serves one identity only. When its token ends or loses a scope, the page loads itself anew. So nothing that
+ * it has read with that token, or is still reading, can reach the next user.
+ */
 export class Session {
   /** What the member wants from us, or null. Kept in memory only: who reloads the page must enter it again. */
   token = null;
@@ -21,10 +26,13 @@ export class Session {
   #client;
   #listeners = [];
   #asked = null;
-  #refusedToken = null;
+  #identity = null;
   #error = null;
+  /** Why the page has loaded itself anew, or an empty text. */
+  #whyReloaded = history.state ?? '';
 
   constructor() {
+    history.replaceState(null, '');
     this.#client = connect(undefined, { discover: false, credential: why => this.#askForToken(why) });
     this.#client.onState(({ state, error }) => this.#entered(state, error));
     onSubmit(at('login'), () => this.#useToken());
@@ -123,7 +131,7 @@ export class Session {
     return this.#client.watch([topic], listener);
   }
 
-  /** Calls the listener after each change of the connection. */
+  /** Calls the listener after each change of the connection or the token. */
   onChange(listener) {
     this.#listeners.push(listener);
   }
@@ -136,22 +144,35 @@ export class Session {
     if (state !== 'unauthenticated' && this.#asked === null) {
       at('login').hidden = true;
     }
-    this.#listeners.forEach(listener => listener());
+    this.#changed();
+  }
+
+  #changed() {
+    const { identity, welcome } = this.#client;
+    if (this.wantsToken && (identity || welcome)) {
+      reload(this.#error ? refusal(this.#error) : '');
+    } else if (this.#identity && !covers(identity, this.#identity)) {
+      reload('The subject or the scopes of your token have changed. Enter it again.');
+    } else {
+      this.#listeners.forEach(listener => listener());
+    }
+    this.#identity = identity;
   }
 
   /** The client asks when the member does, after a refusal, and before a token expires. */
   #askForToken({ refused }) {
-    this.#refusedToken = refused === null ? null : this.token;
     write(
       at('refused'),
       refused
-        ? `The member refuses this token: ${refused.message}`
+        ? refusal(refused)
         : this.isConnected
           ? 'Your token expires soon. Enter a new one, or continue until then.'
-          : '',
+          : this.#whyReloaded,
     );
     at('login').hidden = false;
-    at('token').focus();
+    if (!this.isConnected) {
+      at('token').focus(); // Otherwise the user may be typing elsewhere.
+    }
     if (this.#asked === null) {
       let answer;
       const promise = new Promise(resolve => (answer = resolve));
@@ -160,11 +181,20 @@ export class Session {
     return this.#asked.promise;
   }
 
-  #useToken() {
+  async #useToken() {
     const token = at('token').value.trim();
-    if (token === '' || token === this.#refusedToken) {
-      write(at('refused'), token === '' ? 'Enter a token.' : 'The member has already refused this token.');
+    if (token === '') {
+      write(at('refused'), 'Enter a token.');
       return;
+    }
+    if (this.isConnected) {
+      try {
+        // The client would not report a refusal here, because its socket goes on with the old token.
+        await this.call('auth', { token });
+      } catch (failure) {
+        write(at('refused'), `${refusal(failure)}${failure.code === 'forbidden' ? '. To use it, reload the page.' : ''}`);
+        return;
+      }
     }
     this.token = token;
     at('token').value = '';
@@ -176,6 +206,9 @@ export class Session {
 
   /** Asks a member that does not welcome the page whether it runs at all, and what it waits for. */
   async #check() {
+    if (this.#client.identity !== this.#identity) {
+      this.#changed(); // A new token on an open socket changes no state of the client.
+    }
     if (!this.isCut || document.hidden) {
       return;
     }
@@ -187,6 +220,25 @@ export class Session {
     }
     const cluster = this.reasons !== null ? await this.request('v1/cluster').catch(() => null) : null;
     this.lostCluster = this.isCut ? cluster : null;
-    this.#listeners.forEach(listener => listener());
+    this.#changed();
   }
+}
+
+/** @param {Error} failure */
+const refusal = failure => `The member refuses this token: ${failure.message}`;
+
+/**
+ * Whether an identity may see all that an earlier one could.
+ *
+ * @param {{subject?: string, scopes?: string[]}} identity
+ * @param {{subject?: string, scopes?: string[]}} earlier
+ */
+const covers = ({ subject, scopes = [] }, earlier) =>
+  subject === earlier.subject && (scopes.includes('admin') || (earlier.scopes ?? []).every(one => scopes.includes(one)));
+
+/** @param {string} why for the form of the next page */
+function reload(why) {
+  document.body.hidden = true; // The member may be slow to serve that page.
+  history.replaceState(why, '');
+  location.reload();
 }

@@ -62,14 +62,10 @@ class Pane {
   async #ask() {
     const lock = at('try-lock').value.trim() || at('try-lock').defaultValue;
     at('try-lock').value = lock;
-    if (this.#client?.state === 'unauthenticated') {
-      this.#client.close();
-      this.#client = null;
-    }
     this.#client ??= connect(undefined, {
       discover: false,
       holder: `${this.#name} of a dashboard`,
-      credential: this.#session.token ?? undefined,
+      credential: () => this.#session.token,
       WebSocket: recording((way, text) => this.#add(this.#messages, `${way} ${text}`)),
     });
     this.#wait = new AbortController();
