@@ -42,6 +42,10 @@ export class Deadlocks {
     return standing(this.#source, this.#page.session).state === 'fresh' ? (answer?.deadlocks ?? []) : [];
   }
 
+  refresh() {
+    this.#source.refresh();
+  }
+
   show() {
     this.#panel.hidden = this.all.length === 0;
     this.#items.show(this.all);

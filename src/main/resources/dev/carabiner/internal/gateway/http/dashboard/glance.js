@@ -2,7 +2,7 @@
 
 import { at, make, mark, write } from './dom.js';
 import { Sparkline } from './sparkline.js';
-import { standing } from './source.js';
+import { ageOf, standing } from './source.js';
 import { duration, number, rate } from './words.js';
 
 const SAMPLE_INTERVAL = 2_000;
@@ -14,7 +14,7 @@ const STANDBY = /^(election|carabiner\.(partitions|shards))\//;
 /** What the documents of locks say together. */
 export function sumUp(locks, heardAt) {
   const sum = { held: 0, waiting: 0, longest: 0, longestLock: null };
-  const since = Date.now() - heardAt;
+  const since = ageOf({ heardAt }) === '' ? Date.now() - heardAt : 0; // In an older list, the wait may be over.
   for (const lock of locks) {
     sum.held += lock.state === 'held' ? 1 : 0;
     sum.waiting += lock.waiting;
@@ -68,7 +68,9 @@ export class Glance {
   #waiting = new Tile('Requests waiting', number);
   #longest = new Tile('Longest wait', millis => (millis === 0 ? 'none' : duration(millis)));
   #grants = new Tile('Grants/s', rate);
+  #longestAge = make('span');
   #longestLock = make('a');
+  #longestDetail = make('span', {}, this.#longestAge, ' ', this.#longestLock);
   #granted = 0;
   #countedAt = Date.now();
   #rates = [];
@@ -94,11 +96,14 @@ export class Glance {
     const sums = this.#sums();
     const { address, locks } = this.#page;
     const where = sums === null ? '' : locks.value.more ? 'or more' : this.#page.where();
-    this.#held.show(sums?.held ?? null, where);
-    this.#waiting.show(sums?.waiting ?? null, where);
+    const old = sums === null ? '' : ageOf(locks);
+    const detail = (locks.value?.more ? [where, old] : [old, where]).filter(Boolean).join(', ');
+    this.#held.show(sums?.held ?? null, detail);
+    this.#waiting.show(sums?.waiting ?? null, detail);
+    write(this.#longestAge, old && `${old},`);
     write(this.#longestLock, sums?.longestLock ?? '');
     mark(this.#longestLock, 'href', address.linkTo({ lock: sums?.longestLock ?? '' }));
-    this.#longest.show(sums?.longest ?? null, sums?.longestLock ? this.#longestLock : '');
+    this.#longest.show(sums?.longest ?? null, sums?.longestLock ? this.#longestDetail : old);
     this.#grants.show(this.#rate());
   }
 

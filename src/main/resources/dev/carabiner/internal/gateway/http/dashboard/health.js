@@ -121,7 +121,7 @@ export class Health {
 
   constructor(page) {
     this.#page = page;
-    this.#recovery = new Recovery(page.session);
+    this.#recovery = new Recovery(page);
   }
 
   /** Whether the cluster grants no locks, or the page has lost sight of it. */

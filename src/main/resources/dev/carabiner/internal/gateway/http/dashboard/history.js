@@ -64,6 +64,10 @@ export class History {
       lock === '' ? null : new Source(() => this.#session.call('lock.history', { lock }), INTERVAL).onChange(() => this.show());
   }
 
+  refresh() {
+    this.#source?.refresh();
+  }
+
   show() {
     if (this.#source === null) {
       return;

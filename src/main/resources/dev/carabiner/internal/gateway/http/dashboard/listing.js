@@ -3,6 +3,7 @@
 import { Source } from './source.js';
 
 /** @typedef {{lock: string, holders: {acquired: string}[]}} LockDocument */
+/** @typedef {LockDocument & {since: number, readAt: number}} Listed */
 /** @typedef {import('./session.js').Session} Session */
 
 const PAGE_SIZE = 500;
@@ -12,9 +13,18 @@ const LOCKS_LIMIT = 50_000;
 const COST = 20;
 /** A list up to this length is cheap, even if it was slow, as on a member that has just started. */
 const CHEAP_LIMIT = 100;
+const SHORTEST_PAUSE = 1_000;
 
-/** @param {LockDocument} lock */
-const sinceOf = ({ holders }) => (holders.length > 0 ? Date.parse(holders[0].acquired) : Infinity);
+/**
+ * Adds since when the lock is held, because sorting asks for that often, and when it was read.
+ *
+ * @param {LockDocument} lock
+ * @returns {Listed}
+ */
+function withTimes(lock) {
+  const since = lock.holders.length > 0 ? Date.parse(lock.holders[0].acquired) : Infinity;
+  return { ...lock, since, readAt: Date.now() };
+}
 
 /**
  * Keeps reading the locks whose names begin with one of the prefixes, and have this part in any letter case.
@@ -26,7 +36,7 @@ const sinceOf = ({ holders }) => (holders.length > 0 ? Date.parse(holders[0].acq
  */
 export function lockSource(session, prefixes, part) {
   const ask = async () => {
-    /** @type {(LockDocument & {since: number})[]} */
+    /** @type {Listed[]} */
     const locks = [];
     for (const prefix of prefixes) {
       /** @type {string | undefined} */
@@ -38,8 +48,7 @@ export function lockSource(session, prefixes, part) {
         /** @type {object} */
         const args = { count: PAGE_SIZE, ...(prefix && { prefix }), ...(after && { after }) };
         const page = await readPage(session, args, part);
-        // Kept with the lock, because sorting asks for it often.
-        page.locks.forEach(lock => locks.push({ ...lock, since: sinceOf(lock) }));
+        locks.push(...page.locks.map(withTimes));
         after = page.next;
       } while (after !== undefined);
     }
@@ -50,11 +59,29 @@ export function lockSource(session, prefixes, part) {
     const listed = /** @type {{locks: LockDocument[]} | null} */ (source.value);
     const isCheap = part === '' && listed !== null && listed.locks.length <= CHEAP_LIMIT
       && listed.locks.every(lock => lock.holders.length <= CHEAP_LIMIT);
-    return Math.min(Math.max(1_000, isCheap ? 0 : COST * took), 30_000);
+    return Math.min(Math.max(SHORTEST_PAUSE, isCheap ? 0 : COST * took), 30_000);
   };
   /** @type {Source} */
   const source = new Source(ask, pause);
   return source;
+}
+
+/**
+ * Keeps reading a few locks one by one, while their list is read too seldom to follow their leases.
+ *
+ * @param {Session} session
+ * @param {() => Listed[]} inSight
+ * @returns {Source} of a map from their names to the locks
+ */
+export function rereadSource(session, inSight) {
+  /** @param {string} lock */
+  const read = async lock => withTimes(/** @type {LockDocument} */ (await session.call('lock.get', { lock })));
+  const ask = async () => {
+    const due = inSight().filter(({ readAt }) => Date.now() - readAt > 1.5 * SHORTEST_PAUSE);
+    const locks = await Promise.all(due.map(({ lock }) => read(lock)));
+    return new Map(locks.map(lock => [lock.lock, lock]));
+  };
+  return new Source(ask, SHORTEST_PAUSE);
 }
 
 /**

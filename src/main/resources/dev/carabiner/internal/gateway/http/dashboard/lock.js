@@ -19,7 +19,9 @@ export class Lock {
   /** The leases that the question about breaking names. Later holders are not meant. */
   #meant = [];
   #holders = new Items(at('lock-holders'), {
-    key: holder => holder.token,
+    // All that `createHolder` writes. A token alone would not do: those of different locks are often equal.
+    key: ({ token, holder, acquired, permits, metadata }) =>
+      JSON.stringify([token, holder, acquired, permits, metadata], withBigInts),
     create: holder => createHolder(holder),
     update: (made, holder) => this.#updateHolder(made, holder),
   });
@@ -156,10 +158,12 @@ export class Lock {
       result = explain(failure);
     }
     at('break-go').disabled = false;
+    this.#page.refresh();
     if (name === this.#name) {
       this.#closeQuestion();
       write(at('break-result'), result);
       this.#source.refresh();
+      this.#history.refresh();
     }
   }
 }

@@ -2,10 +2,10 @@
 
 import { at, cell, make, mark, onSubmit, write } from './dom.js';
 import { keptFor } from './kept.js';
-import { lockSource } from './listing.js';
+import { lockSource, rereadSource } from './listing.js';
 import { foldPartitions } from './partitions.js';
 import { Rows } from './rows.js';
-import { momentOf, showStanding } from './source.js';
+import { ageOf, momentOf, showStanding } from './source.js';
 import { age, count, duration, number } from './words.js';
 
 /** How long a search waits for the next letter. */
@@ -23,6 +23,8 @@ const has = (who, text) => who.holder.toLowerCase().includes(text);
 export class Locks {
   #page;
   #source;
+  #isFresh = false;
+  #reread;
   /** The part of a name that is searched for, and the source that does so. */
   #part = '';
   #search = null;
@@ -34,12 +36,14 @@ export class Locks {
   #rows = new Rows(at('locks-view'), at('locks'), {
     key: ({ item }) => item.lock,
     create: ({ item }) => this.#create(item),
-    update: (row, { item, index }) => this.#update(row, item, index),
+    update: (row, { item, index }) => this.#update(row, this.#newest(item), index),
   });
 
   constructor(page) {
     this.#page = page;
     this.#source = page.locks;
+    this.#reread = rereadSource(page.session, () => (this.#isFresh ? this.#rows.inSight : []));
+    this.#reread.onChange(() => this.show());
     this.#isLinked = page.address.linkTo({ lock: '' }) !== '';
     const typed = () => ({ name: at('name').value, holder: at('holder').value });
     onSubmit(at('filter'), () => {});
@@ -70,6 +74,7 @@ export class Locks {
   /** Asks soon for what the list shows. */
   refresh() {
     this.#source.refresh();
+    this.#reread.refresh();
   }
 
   /** Searches for what the address says. */
@@ -100,7 +105,7 @@ export class Locks {
 
   show() {
     const { value } = this.#source;
-    const isFresh = showStanding(at('locks-panel'), this.#source, this.#page.session) === 'fresh';
+    this.#isFresh = showStanding(at('locks-panel'), this.#source, this.#page.session) === 'fresh';
     if (value === null) {
       write(at('locks-count'), '');
       write(at('locks-none'), '');
@@ -112,12 +117,17 @@ export class Locks {
     const all = value.more ? `the first ${number(value.locks.length)} locks` : count(value.locks.length, 'lock');
     const where = this.#page.where();
     const counted = `${holder === '' ? '' : `${number(found.length)} of `}${all} ${where}`.trim();
-    write(at('locks-count'), isFresh ? counted : `last known: ${counted}`);
+    const unsearched = holder === '' ? 0 : value.locks.reduce((sum, lock) => sum + lock.waiting - lock.waiters.length, 0);
+    const told = [counted, unsearched > 0 && `${count(unsearched, 'waiter')} not searched`, ageOf(this.#source)];
+    write(at('locks-count'), `${this.#isFresh ? '' : 'last known: '}${told.filter(Boolean).join(', ')}`);
     const searched = holder !== '' || this.#part !== '' || where !== '';
-    write(
-      at('locks-none'),
-      found.length > 0 || !isFresh ? '' : searched ? 'No lock matches the search.' : 'No lock is held or waited for.',
-    );
+    const none =
+      unsearched > 0
+        ? 'No match among the holders and the first 100 waiters of each lock. Members do not name later waiters.'
+        : searched
+          ? 'No lock matches the search.'
+          : 'No lock is held or waited for.';
+    write(at('locks-none'), found.length > 0 || !this.#isFresh ? '' : none);
     mark(at('locks-table'), 'aria-rowcount', found.length + 1);
     this.#rows.show(found);
     if (this.#isLinked && scrollY === 0 && at('locks').getBoundingClientRect().top > 0.8 * innerHeight) {
@@ -138,6 +148,12 @@ export class Locks {
       this.#found = { value, holder, order: this.#order, locks: shown.sort(ORDERS[this.#order]) };
     }
     return this.#found.locks;
+  }
+
+  /** @param {{lock: string, readAt: number}} listed */
+  #newest(listed) {
+    const reread = this.#reread.value?.get(listed.lock);
+    return this.#isFresh && reread?.readAt > listed.readAt ? { ...listed, ...reread } : listed;
   }
 
   #create({ lock }) {
@@ -178,8 +194,8 @@ export class Locks {
     mark(row.folded, 'href', lock.folded?.count ? address.linkTo({ name: lock.folded.prefix }) : null);
     write(row.holder, described(lock));
     write(row.age, first ? age(now - lock.since) : '–');
-    const left = first ? Math.max(0, (kept ?? first.remaining) - (now - this.#source.heardAt)) : 0;
-    write(row.left, duration(left));
+    const left = first ? Math.max(0, (kept ?? first.remaining) - (this.#isFresh ? now - lock.readAt : 0)) : 0;
+    write(row.left, !first ? '–' : left > 0 ? duration(left) : 'unknown'); // It has ended, or was renewed.
     row.fill.style.width = first ? `${Math.min(100, (100 * left) / first.ttl)}%` : '0';
     write(row.waiting, lock.waiting === 0 ? 'none' : number(lock.waiting));
     mark(row.waiting, 'data-some', lock.waiting > 0);

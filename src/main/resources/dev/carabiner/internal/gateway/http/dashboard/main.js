@@ -45,6 +45,8 @@ const page = {
   hearsGrants: () => session.isConnected && reported.has('locks:') && !health.isOutage,
   isOutage: () => health.isOutage,
   countDeadlocks: () => deadlocks.all.length,
+  /** Asks soon for all that an action or a new connection may have changed. */
+  refresh: () => [page.cluster, page.members, page.ring, page.locks, locks, deadlocks].forEach(part => part.refresh()),
 };
 
 const deadlocks = new Deadlocks(page);
@@ -175,7 +177,7 @@ session.onChange(() => {
   if (session.isConnected) {
     [...refusals.keys()].forEach(topic => (kindOf(topic) === 'locks:' ? watchLocks() : watch(topic)));
     chooseRoots();
-    [page.cluster, page.members, page.ring, page.locks, locks].forEach(source => source.refresh());
+    page.refresh();
   }
   if (session.isConnected !== wasConnected && wasConnected !== null) {
     events.note(
@@ -195,7 +197,7 @@ session.onChange(() => {
 
 ['members', 'ring'].forEach(watch);
 watchLocks();
-prepareTry(session);
+prepareTry(page);
 write(at('zone'), `Times are in ${zone()}.`);
 setInterval(showAll, 1_000);
 document.addEventListener('visibilitychange', showAll);

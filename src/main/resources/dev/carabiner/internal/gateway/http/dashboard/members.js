@@ -139,6 +139,6 @@ export class Members {
     if (this.#draining === name) {
       write(at('drain-result'), result);
     }
-    this.#page.members.refresh();
+    this.#page.refresh();
   }
 }

@@ -1,8 +1,8 @@
 // Who runs which partitions, and which run nowhere. All of it can be read from the locks.
 
-import { Items, make, write } from './dom.js';
+import { Items, at, make, write } from './dom.js';
 import { Hosts } from './hosts.js';
-import { showStanding } from './source.js';
+import { ageOf, showStanding } from './source.js';
 import { count, number } from './words.js';
 
 /** @typedef {{lock: string, limit?: number, holders: {holder: string}[]}} Listed */
@@ -128,6 +128,7 @@ export class Partitions {
       this.#lines.show(lines);
       this.#panel.hidden = lines.length === 0;
     }
-    showStanding(this.#panel, this.#page.locks, this.#page.session);
+    const isFresh = showStanding(this.#panel, this.#page.locks, this.#page.session) === 'fresh';
+    write(at('partitions-age'), isFresh ? ageOf(this.#page.locks) : '');
   }
 }

@@ -20,14 +20,14 @@ export const withoutCommand = (state, survivor) =>
   survivor === undefined ? state : state.replace(` carabiner cluster --begin-anew ${quote(survivor)}`, '');
 
 export class Recovery {
-  #session;
+  #page;
   #survivor = '';
   /** The voter that the open dialog names. The cluster may name another one meanwhile. */
   #confirming = '';
 
-  /** @param {import('./session.js').Session} session */
-  constructor(session) {
-    this.#session = session;
+  /** @param {{session: import('./session.js').Session, refresh: () => void}} page */
+  constructor(page) {
+    this.#page = page;
     prepareDialog(at('anew'));
     at('anew-ask')?.addEventListener('click', () => this.#ask());
     onSubmit(at('anew-form'), () => this.#beginAnew());
@@ -39,8 +39,8 @@ export class Recovery {
    */
   show(survivor, fresh) {
     at('recovery')?.toggleAttribute('hidden', survivor === undefined);
-    at('anew-ask')?.toggleAttribute('hidden', !fresh || !this.#session.isAdmin);
-    at('recovery-token')?.toggleAttribute('hidden', this.#session.token === null);
+    at('anew-ask')?.toggleAttribute('hidden', !fresh || !this.#page.session.isAdmin);
+    at('recovery-token')?.toggleAttribute('hidden', this.#page.session.token === null);
     if (survivor !== undefined) {
       this.#survivor = survivor;
       const url = new URL('.', location.href).href.slice(0, -1);
@@ -62,7 +62,7 @@ export class Recovery {
     const reason = /** @type {HTMLInputElement} */ (at('anew-reason')).value;
     at('anew-go')?.setAttribute('disabled', '');
     write(at('anew-result'), `Asking ${member} …`);
-    const result = await this.#session.request('v1/cluster/begin-anew', { member, reason }).then(
+    const result = await this.#page.session.request('v1/cluster/begin-anew', { member, reason }).then(
       () => `The cluster has begun anew from ${member}.`,
       failure => {
         if (typeof failure?.code !== 'string' || ['unavailable', 'internal'].includes(failure.code)) {
@@ -73,5 +73,6 @@ export class Recovery {
       },
     );
     write(at('anew-result'), result);
+    this.#page.refresh();
   }
 }

@@ -6,6 +6,8 @@ import { Items } from './dom.js';
 const AHEAD = 8;
 
 export class Rows {
+  /** The items that have a row now. */
+  inSight = [];
   #viewport;
   #body;
   #items;
@@ -43,6 +45,7 @@ export class Rows {
       const shown = this.#all.slice(first, first + inSight);
       this.#body.style.paddingTop = `${first * this.#height}px`;
       this.#body.style.paddingBottom = `${(this.#all.length - first - shown.length) * this.#height}px`;
+      this.inSight = shown;
       this.#items.show(shown.map((item, index) => ({ item, index: first + index })));
     }
   }

@@ -6,6 +6,8 @@ import { age, clock, explain } from './words.js';
 const REST = 300;
 const RETRY = 1_500;
 const LONGEST_RETRY = 15_000;
+/** Up to this age, an answer passes for the present. */
+const RECENT = 3_000;
 
 /**
  * Asks a member the same question again and again. Keeps the last answer with its time, and the failure if the
@@ -125,6 +127,13 @@ export function standing(source, session) {
   const why = cut ? session.trouble : failure ? `Reason: ${failure.message}.` : 'The member has not responded since.';
   return { state: 'old', text: `${age(Date.now() - heardAt)} old, from ${clock(heardAt)}. ${why}` };
 }
+
+/**
+ * Such as `12 s old`, or an empty text if the answer is recent. A long list is read seldom, even while all is well.
+ *
+ * @param {Source} source
+ */
+export const ageOf = ({ heardAt }) => (Date.now() - heardAt < RECENT ? '' : `${age(Date.now() - heardAt)} old`);
 
 /**
  * The moment for which to show the times in an answer. They run on only while it is fresh: in an outage, the page does

@@ -27,7 +27,7 @@ function recording(show) {
 
 /** One of the two clients. It connects when it is used first. */
 class Pane {
-  #session;
+  #page;
   #name;
   #client = null;
   #lease = null;
@@ -42,8 +42,8 @@ class Pane {
   #log = make('ol', { class: 'log', tabindex: 0 });
   #messages = make('ol', { class: 'log code', tabindex: 0 });
 
-  constructor(session, name) {
-    this.#session = session;
+  constructor(page, name) {
+    this.#page = page;
     this.#name = name;
     this.#log.setAttribute('aria-label', `What ${name} saw`);
     this.element = make(
@@ -65,7 +65,7 @@ class Pane {
     this.#client ??= connect(undefined, {
       discover: false,
       holder: `${this.#name} of a dashboard`,
-      credential: () => this.#session.token,
+      credential: () => this.#page.session.token,
       WebSocket: recording((way, text) => this.#add(this.#messages, `${way} ${text}`)),
     });
     this.#wait = new AbortController();
@@ -140,6 +140,7 @@ class Pane {
 
   #note(text, level = 'past') {
     this.#add(this.#log, text, level);
+    this.#page.refresh(); // Each step that is worth a note changes the lock.
   }
 
   #add(list, text, level = 'past') {
@@ -150,8 +151,8 @@ class Pane {
   }
 }
 
-export function prepareTry(session) {
-  const panes = ['Client A', 'Client B'].map(name => new Pane(session, name));
+export function prepareTry(page) {
+  const panes = ['Client A', 'Client B'].map(name => new Pane(page, name));
   at('panes').append(...panes.map(pane => pane.element));
   onSubmit(at('try-lock').form, () => {}); // Enter must not reload the page.
   setInterval(() => {
