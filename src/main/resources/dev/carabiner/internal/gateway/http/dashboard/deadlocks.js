@@ -1,6 +1,7 @@
 // Who waits for whom in a deadlock, and the command that ends it.
 
-import { Items, make } from './dom.js';
+import { pastable } from './commands.js';
+import { Items, at, make } from './dom.js';
 import { Source, standing } from './source.js';
 
 /** @typedef {{holder: string, lock: string, heldBy: {holder: string, token: number}[]}} Wait */
@@ -20,7 +21,7 @@ export class Deadlocks {
         {},
         ...waits.map(wait => this.#sentence(wait)),
         make('p', { class: 'faint' }, 'To end it:'),
-        ...commands.map(command => make('code', { class: 'code' }, command)),
+        ...commands.map(command => make('code', { class: 'code' }, pastable(command))),
       ),
     }),
     update: () => {},
@@ -48,6 +49,7 @@ export class Deadlocks {
 
   show() {
     this.#panel.hidden = this.all.length === 0;
+    at('deadlocks-token')?.toggleAttribute('hidden', this.#page.session.token === null);
     this.#items.show(this.all);
   }
 

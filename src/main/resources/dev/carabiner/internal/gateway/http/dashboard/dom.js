@@ -1,5 +1,7 @@
 // Making and changing elements. Text never becomes markup: strangers choose the names of locks and holders.
 
+import { revealed } from './unseen.js';
+
 export const at = id => document.getElementById(id);
 
 /** An element with these attributes and children. Attributes such as `onclick` are listeners. */
@@ -12,7 +14,7 @@ export function make(tag, attributes = {}, ...children) {
       made.setAttribute(name, value === true ? '' : value);
     }
   }
-  made.append(...children);
+  made.append(...children.map(child => (typeof child === 'string' ? revealed(child, children.length === 1) : child)));
   return made;
 }
 
@@ -22,7 +24,7 @@ export const cell = (name, ...children) => make('div', { role: 'cell', class: na
 /** Writes a text if it differs. Otherwise a selection in it would go away each second. */
 export function write(element, text) {
   if (element.textContent !== text) {
-    element.textContent = text;
+    element.replaceChildren(...(text === '' ? [] : [revealed(String(text), true)]));
   }
 }
 

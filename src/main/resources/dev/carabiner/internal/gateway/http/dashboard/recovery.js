@@ -1,14 +1,8 @@
 // The way out of a lost quorum: the command to copy, and the button that does the same.
 
+import { pastable, quote } from './commands.js';
 import { at, onSubmit, openDialog, prepareDialog, write } from './dom.js';
 import { explain } from './words.js';
-
-/**
- * A word that a POSIX shell reads as exactly this text, as the member writes it.
- *
- * @param {string} text
- */
-const quote = text => (/^[\w.,:/@%+-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`);
 
 /**
  * Takes the command out of `raft.state`. The page shows it apart, with the URL that the member cannot know.
@@ -43,9 +37,7 @@ export class Recovery {
     at('recovery-token')?.toggleAttribute('hidden', this.#page.session.token === null);
     if (survivor !== undefined) {
       this.#survivor = survivor;
-      const url = new URL('.', location.href).href.slice(0, -1);
-      const flags = `--url ${quote(url)} --begin-anew ${quote(survivor)}`;
-      write(at('recovery-command'), `carabiner cluster ${flags}`);
+      write(at('recovery-command'), pastable(`carabiner cluster --begin-anew ${quote(survivor)}`));
     }
   }
 

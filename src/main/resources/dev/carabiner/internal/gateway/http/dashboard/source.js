@@ -1,5 +1,6 @@
 // What the page knows, from when, and why it does not know it better.
 
+import { write } from './dom.js';
 import { age, clock, explain } from './words.js';
 
 /** Between two questions about the same thing, however many events there are. */
@@ -153,13 +154,10 @@ export const momentOf = (source, session) =>
 export function showStanding(panel, source, session, doubt = '') {
   const known = standing(source, session);
   const { state, text } = known.state === 'fresh' && doubt !== '' ? { state: 'old', text: doubt } : known;
-  const note = panel.querySelector('.note');
   if (panel.dataset.state !== state) {
     panel.dataset.state = state;
   }
-  if (note.textContent !== text) {
-    note.textContent = text;
-  }
+  write(panel.querySelector('.note'), text);
   panel.querySelector('.body').hidden = source.heardAt === null; // Empty, it would look as if there was nothing.
   return state;
 }

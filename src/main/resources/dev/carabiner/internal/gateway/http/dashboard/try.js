@@ -60,7 +60,7 @@ class Pane {
   }
 
   async #ask() {
-    const lock = at('try-lock').value.trim() || at('try-lock').defaultValue;
+    const lock = at('try-lock').value || at('try-lock').defaultValue;
     at('try-lock').value = lock;
     this.#client ??= connect(undefined, {
       discover: false,
