@@ -20,6 +20,15 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class DashboardBrowserIT {
     private static final String LOST = "lost: no quorum, 1 of 3 voters are present,"
             + " missing 127.0.0.1:5902, 127.0.0.1:5903: nothing is granted, renewed or released. Stop all members";
+    /** Makes the end of the member look like a crash: the page does not hear it say that it is leaving. */
+    private static final String NO_FAREWELL = """
+            window.WebSocket = class extends WebSocket {
+              constructor(...given) {
+                super(...given);
+                this.addEventListener('message', it => it.data.includes('"leaving"') && it.stopImmediatePropagation());
+              }
+            };""";
+
     private static final String STATES = "[...document.querySelectorAll('#members .state')].map(it => it.textContent)";
     private static final String UP_FOR = "[...document.querySelectorAll('#members .age')].map(it => it.textContent)";
 
@@ -434,7 +443,7 @@ class DashboardBrowserIT {
     @Test
     void load_withoutGrants_isNoShortWait_andIsUnknownOnceTheMemberHangs() throws Exception {
         // The first two questions get the same answer, and later ones none.
-        browser.open(member.page(), """
+        browser.open(member.page(), NO_FAREWELL + """
                 let asked = 0;
                 window.fetch = url => url !== 'metrics' || asked++ > 1 ? new Promise(() => {}) : Promise.resolve(
                   new Response('carabiner_wait_seconds_bucket{outcome="granted",le="+Inf"} 7'));""");
@@ -448,7 +457,7 @@ class DashboardBrowserIT {
 
     @Test
     void memberThatIsGone_leavesLinksToTheOthers() throws Exception {
-        open();
+        browser.open(member.page(), NO_FAREWELL);
         browser.awaitText("members", "node-3");
         browser.awaitText("locks-count", "47 locks");
 
@@ -462,7 +471,7 @@ class DashboardBrowserIT {
     @Test
     void memberThatIsGone_leavesNoClaim_andNoClockThatRunsOn() throws Exception {
         member.answer("lock.get", ShopDocuments.lock(1));
-        browser.open(member.page() + "#lock=lock/00001");
+        browser.open(member.page() + "#lock=lock/00001", NO_FAREWELL);
         browser.awaitText("health-facts", "3 of 3");
         browser.awaitText("members", "node-3");
         browser.awaitText("locks", "lock/00001");

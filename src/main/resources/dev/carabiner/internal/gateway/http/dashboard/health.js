@@ -180,8 +180,8 @@ export class Health {
       const name = session.member ? `The member ${session.member}` : 'This member';
       return session.reasons === null
         ? {
-            level: 'bad',
-            title: `${name} is not responding`,
+            level: session.hasLeft ? 'warn' : 'bad',
+            title: session.hasLeft ? `${name} has left: it was drained or stopped` : `${name} is not responding`,
             text: 'Everything below is from its last responses. The page keeps trying to connect.',
           }
         : { level: 'warn', title: `${name} is not ready`, text: session.reasons.map(sentence).join(' ') };
@@ -250,7 +250,7 @@ export class Health {
       : session.wantsToken
         ? ['Token needed', 'warn']
         : session.isCut
-          ? [session.reasons?.length > 0 ? 'Not ready' : 'Not connected', 'bad']
+          ? [session.reasons?.length > 0 ? 'Not ready' : 'Not connected', session.hasLeft ? 'warn' : 'bad']
           : ['Connecting', 'unknown'];
     write(at('link'), text);
     mark(at('link'), 'data-level', level);

@@ -1,6 +1,7 @@
 // The members: how each is, whether it votes, how much of the ring it serves. An operator can drain one.
 
 import { Items, at, cell, make, mark, onSubmit, openDialog, prepareDialog, write } from './dom.js';
+import { effectOfDrain } from './draining.js';
 import { isWebAddress } from './roster.js';
 import { showStanding, standing } from './source.js';
 import { age, clock, explain, fullTime, percent } from './words.js';
@@ -27,13 +28,22 @@ export class Members {
     const raft = state === 'fresh' ? cluster.value.raft : null;
     const presenceOf = name => {
       if (!isFresh || state === 'old') {
-        return name === session.member && session.isCut && session.reasons === null ? 'silent' : 'unknown';
+        const isAway = name === session.member && session.isCut && session.reasons === null;
+        return isAway ? (session.hasLeft ? 'left' : 'silent') : 'unknown';
       }
       // Without a quorum, a member that dies stays in the list. Only of voters does the cluster say more.
       const isWatched = !this.#page.isOutage() || name === session.member || raft?.voters.includes(name);
       return isWatched ? 'up' : 'unknown';
     };
-    this.#items.show(roster.all(raft, presenceOf));
+    const all = roster.all(raft, presenceOf);
+    this.#items.show(all);
+    if (at('drain').open && !at('drain-go').disabled) {
+      // The voters may change while the question is open.
+      const spares = all.filter(one => one.isUp && one.state === 'active' && one.votes && !raft?.voters.includes(one.name));
+      const { warning, text } = effectOfDrain(this.#draining, raft, spares.map(one => one.name));
+      write(at('drain-warning'), warning);
+      write(at('drain-text'), text);
+    }
   }
 
   #create({ name }) {
@@ -76,7 +86,7 @@ export class Members {
     mark(row.element, 'data-level', member.level);
     write(row.votes, member.vote);
     const joined = Date.parse(member.joined);
-    const left = member.gone && member.joined !== null ? `left ${clock(member.goneSince)}` : '–';
+    const left = member.gone && member.joined !== null && !member.isSeated ? `left ${clock(member.goneSince)}` : '–';
     write(row.age, member.isUp ? age(Date.now() - joined) : left);
     mark(row.element, 'data-up', member.isUp);
     [row.votes, row.age].forEach(one => mark(one, 'data-blank', one.textContent === '–'));
@@ -111,15 +121,10 @@ export class Members {
   #ask(name) {
     this.#draining = name;
     write(at('drain-title'), `Drain ${name}?`);
-    const votes = this.#page.cluster.value?.raft.voters.includes(name);
-    write(
-      at('drain-text'),
-      `Other members take over the locks that ${name} serves. Leases and waits are kept. Its process then exits.` +
-        (votes ? ' It is a voter: the cluster tolerates fewer failures until another member takes its place.' : ''),
-    );
     write(at('drain-result'), '');
     at('drain-go').disabled = false;
     openDialog(at('drain'));
+    this.show();
   }
 
   async #drain() {

@@ -6,7 +6,7 @@ import { numbersOf } from './numbers.js';
 const COLOURS = 8;
 /** How long a member that has left stays in the list. */
 const REMEMBERED = 15 * 60_000;
-const ABSENCES = { silent: ['no response', 'bad'], unknown: ['unknown', 'unknown'] };
+const ABSENCES = { silent: ['no response', 'bad'], left: ['left', 'past'], unknown: ['unknown', 'unknown'] };
 
 export class Roster {
   #numbers = new Map();
@@ -45,7 +45,7 @@ export class Roster {
    * `isUp` whether the member is known to run.
    *
    * @param raft the part `raft` of `cluster.get`, or null if unknown
-   * @param {(name: string) => 'up' | 'silent' | 'unknown'} presenceOf what the page knows of a listed member
+   * @param {(name: string) => 'up' | 'silent' | 'left' | 'unknown'} presenceOf what the page knows of a listed member
    */
   all(raft, presenceOf) {
     const now = Date.now();
@@ -62,13 +62,15 @@ export class Roster {
         const gone = member.goneSince !== null;
         const durable = raft?.durable?.includes(member.name) ?? false;
         const presence = presenceOf(member.name);
+        // A member votes before it joins the ring, and until after it has left it.
+        const isSeated = (raft?.voters.includes(member.name) ?? false) && !isAmong(member, missing);
         const [standing, level] = isAmong(member, missing)
           ? [durable ? 'no response' : gone ? 'gone' : raft.survivor ? 'state lost' : 'no response', 'bad']
           : gone
-            ? ['left', 'past']
+            ? (isSeated ? ['not in ring', 'warn'] : ABSENCES.left)
             : (ABSENCES[presence] ?? [member.state, member.state === 'active' ? 'good' : 'warn']);
         const isUp = presence === 'up' && !gone && !isAmong(member, missing);
-        return { ...member, gone, isUp, durable, vote: voteOf(member, raft, missing), standing, level };
+        return { ...member, gone, isUp, isSeated, durable, vote: voteOf(member, raft, missing), standing, level };
       })
       .sort((one, other) => this.compare(one.name, other.name));
   }

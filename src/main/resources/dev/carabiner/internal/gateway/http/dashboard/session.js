@@ -58,6 +58,11 @@ export class Session {
     return !this.isConnected && !this.wantsToken && this.isSettled;
   }
 
+  /** Whether the member has ended the connection because it was drained or stopped in order. */
+  get hasLeft() {
+    return this.#error?.message.endsWith('the member is leaving') ?? false;
+  }
+
   /** The name of the member, if it has told it. */
   get member() {
     return this.#client.welcome?.member ?? this.lostCluster?.member ?? null;
@@ -102,7 +107,7 @@ export class Session {
     if (this.#client.state === 'closed') {
       return `The page has given up: ${this.#error?.message}. Reload it.`;
     }
-    return this.reasons === null ? 'The member is not responding.' : 'The member is not ready.';
+    return `The member ${this.reasons !== null ? 'is not ready' : this.hasLeft ? 'has left' : 'is not responding'}.`;
   }
 
   call(op, args) {
