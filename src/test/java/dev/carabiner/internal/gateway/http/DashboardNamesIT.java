@@ -122,10 +122,16 @@ class DashboardNamesIT {
         lock.getJsonArray("waiters").add(JsonObject.of("holder", name, "position", 1, "mode", "shared", "waited", 5));
         page.member.answer("lock.get", lock);
         page.member.answer("members.list", ShopDocuments.membersNamed("a", name));
+        page.member.answer("lock.list", JsonObject.of("locks", JsonArray.of(lock)));
+        JsonObject cluster = ShopDocuments.cluster("whole: all 3 voters are present", 1);
+        cluster.getJsonObject("raft").put("leader", name);
+        page.member.answer("cluster.get", cluster);
         page.browser.show(390, "light");
         page.open("#lock=" + name);
         page.browser.awaitText("lock-holders", "1001");
         page.browser.awaitText("members", name);
+        page.browser.awaitText("health-facts", name);
+        page.browser.awaitText("locks", name);
         page.browser.click("#break");
         page.browser.click("[aria-label='Drain " + name + "']");
 
@@ -133,5 +139,8 @@ class DashboardNamesIT {
                         + ".filter(one => one.scrollWidth > one.clientWidth).map(one => one.id || 'page')"))
                 .as("what is too wide")
                 .isEmpty();
+        assertThat(Double.parseDouble(page.browser.evaluate(WIDTHS)))
+                .as("room for the lock's name")
+                .isGreaterThan(60);
     }
 }

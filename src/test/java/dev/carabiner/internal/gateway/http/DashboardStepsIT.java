@@ -68,13 +68,17 @@ class DashboardStepsIT {
     void ownMemberThatLeavesInOrder_doesNotLookCrashed() throws Exception {
         page.open();
         page.browser.awaitText("members", "node-3");
+        page.member.haveMembers(2);
+        page.browser.evaluate("document.dispatchEvent(new Event('visibilitychange'))"); // The page asks again at once.
+        page.browser.awaitText("members", "not in ring");
 
         page.member.close();
 
         page.browser.awaitText("health", "The member a has left");
-        assertThat(page.browser.text("members")).contains("left");
+        assertThat(page.browser.evaluate("document.querySelector('#members .state').textContent"))
+                .isEqualTo("left");
         assertThat(page.browser.evaluate("document.body.innerText")).doesNotContain("not responding", "no response");
-        assertThat(page.browser.text("others")).contains("node-2");
+        assertThat(page.browser.text("others")).contains("node-2").doesNotContain("node-3");
     }
 
     @Test

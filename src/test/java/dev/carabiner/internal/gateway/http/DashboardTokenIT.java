@@ -63,13 +63,14 @@ class DashboardTokenIT {
         page.changeTokens(clerk);
 
         page.browser.awaitText("refused", "revoked");
-        assertThat(page.browser.text("where")).doesNotContain("root");
+        String signedOut = everything();
         refuseAllButOrders();
         page.signIn(clerk.token());
         page.browser.awaitText("locks-count", "0 locks in orders/");
         page.browser.awaitText("lock", "lacks the scope");
         assertThat(page.browser.text("where")).contains("signed in as clerk");
         assertThat(everything()).doesNotContain("holder 1", "payroll", "node-3");
+        assertThat(signedOut).doesNotContain("signed in as", "holder 1");
         assertThat(page.browser.evaluate("localStorage.length + sessionStorage.length + ' ' + history.state"))
                 .isEqualTo("0 null");
     }

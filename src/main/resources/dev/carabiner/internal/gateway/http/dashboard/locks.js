@@ -118,8 +118,9 @@ export class Locks {
     const where = this.#page.where();
     const counted = `${holder === '' ? '' : `${number(found.length)} of `}${all} ${where}`.trim();
     const unsearched = holder === '' ? 0 : value.locks.reduce((sum, lock) => sum + lock.waiting - lock.waiters.length, 0);
-    const told = [counted, unsearched > 0 && `${count(unsearched, 'waiter')} not searched`, ageOf(this.#source)];
-    write(at('locks-count'), `${this.#isFresh ? '' : 'last known: '}${told.filter(Boolean).join(', ')}`);
+    const told = unsearched > 0 ? `${counted}, ${count(unsearched, 'waiter')} not searched` : counted;
+    const old = ageOf(this.#source);
+    write(at('locks-count'), this.#isFresh ? told + (old && `, ${old}`) : `last known: ${told}`);
     const searched = holder !== '' || this.#part !== '' || where !== '';
     const none =
       unsearched > 0
@@ -193,6 +194,7 @@ export class Locks {
     write(row.folded, lock.folded?.count ? `+ ${number(lock.folded.count)}` : '');
     mark(row.folded, 'href', lock.folded?.count ? address.linkTo({ name: lock.folded.prefix }) : null);
     write(row.holder, described(lock));
+    mark(row.holder, 'title', described(lock)); // The cell may cut it off.
     write(row.age, first ? age(now - lock.since) : '–');
     const left = first ? Math.max(0, (kept ?? first.remaining) - (this.#isFresh ? now - lock.readAt : 0)) : 0;
     write(row.left, !first ? '–' : left > 0 ? duration(left) : 'unknown'); // It has ended, or was renewed.

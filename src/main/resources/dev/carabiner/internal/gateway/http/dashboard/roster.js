@@ -77,7 +77,9 @@ export class Roster {
 
   /** The pages of other members, as `{name, http}`. */
   otherPages({ member: here, otherPages }) {
-    const seen = [...this.#seen.values()].filter(member => member.name !== here && isWebAddress(member.http));
+    const seen = [...this.#seen.values()].filter(
+      member => member.name !== here && member.goneSince === null && isWebAddress(member.http),
+    );
     // A token may not allow to see the members. Their addresses are known all the same.
     return seen.length > 0 ? seen : otherPages.filter(isWebAddress).map(http => ({ name: http, http }));
   }

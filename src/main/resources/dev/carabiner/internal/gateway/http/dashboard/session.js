@@ -230,7 +230,8 @@ export class Session {
 }
 
 /** @param {Error} failure */
-const refusal = failure => `The member refuses this token: ${failure.message}`;
+const refusal = ({ message }) =>
+  `The member refuses this token: ${message.replace(/^the connection to \S+ has ended: /, '')}`;
 
 /**
  * Whether an identity may see all that an earlier one could.
