@@ -46,7 +46,7 @@ class DashboardNamesIT {
         page.browser.awaitText("locks-count", "5 locks");
         page.browser.awaitValue(WIDTHS + ".length", "5");
 
-        assertThat(page.browser.evaluate(WIDTHS).split(",")).doesNotHaveDuplicates();
+        assertThat(page.browser.evaluate(WIDTHS).split(",", -1)).doesNotHaveDuplicates();
     }
 
     @Test

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
  * Gives each test a {@link ShopMember}, and a browser to open its dashboard with. The test fails if
  * a script of the page does. All tests share one browser.
  */
+@SuppressWarnings("NullAway.Init") // Set before each test.
 final class ShopPage implements BeforeEachCallback, AfterEachCallback {
     Browser browser;
     ShopMember member;
