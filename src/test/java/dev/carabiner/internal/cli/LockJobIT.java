@@ -187,6 +187,17 @@ class LockJobIT {
     }
 
     @Test
+    void killed_withItsWholeGroup_endsAJobThatHasLeftTheGroup() throws Exception {
+        shell.job(SLEEPER);
+        shell.enter("carabiner lock group -- timeout 600 sh job &");
+        ProcessHandle job = shell.awaitProcess("pid");
+
+        shell.enter("kill -KILL %1");
+
+        awaitUntil("its end", () -> hasEnded(job));
+    }
+
+    @Test
     void childOfTheShellThatLockReplaces_isNoPartOfTheJob() throws Exception {
         shell.enter("sh -c 'sleep 600 & echo $! > pid; exec carabiner lock stranger -- true'; echo $? > status");
         ProcessHandle stranger = shell.awaitProcess("pid");

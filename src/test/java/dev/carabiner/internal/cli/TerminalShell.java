@@ -102,15 +102,15 @@ final class TerminalShell implements AutoCloseable {
         return process;
     }
 
-    /** Waits for a file with the id of {@code carabiner lock}, and until that and its watchdog expect signals. */
+    /** Waits for a file with the id of {@code carabiner lock}, and until that and its witness expect signals. */
     ProcessHandle awaitGuarding(String file) {
         ProcessHandle lock = awaitProcess(file);
         TestCluster.awaitUntil(
                 "signal handlers",
                 () -> hasSignal(lock, "SigIgn", QUIT)
                         && lock.children()
-                                .filter(child -> proc(child, "cmdline").contains("carabiner-watchdog"))
-                                .anyMatch(watchdog -> hasSignal(watchdog, "SigCgt", TERM)));
+                                .filter(child -> proc(child, "cmdline").contains("carabiner-witness"))
+                                .anyMatch(witness -> hasSignal(witness, "SigCgt", TERM)));
         return lock;
     }
 

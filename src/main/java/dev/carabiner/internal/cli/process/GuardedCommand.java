@@ -36,6 +36,7 @@ public final class GuardedCommand {
     private final Terminal terminal;
     private final LeaseTime time;
     private final Watchdog watchdog;
+    private final GroupWitness witness;
     private final ProcessTree tree;
     private final SignalRelay signals;
     private final long begunNanos = System.nanoTime();
@@ -44,12 +45,14 @@ public final class GuardedCommand {
     private Set<ProcessHandle> scanned;
     private long scannedNanos = begunNanos;
 
-    private GuardedCommand(Terminal terminal, LeaseTime time, Watchdog watchdog, ProcessTree tree) {
+    private GuardedCommand(
+            Terminal terminal, LeaseTime time, Watchdog watchdog, GroupWitness witness, ProcessTree tree) {
         this.terminal = terminal;
         this.time = time;
         this.watchdog = watchdog;
+        this.witness = witness;
         this.tree = tree;
-        this.signals = new SignalRelay(tree, watchdog, time::isHeld);
+        this.signals = new SignalRelay(tree, witness, time::isHeld);
         this.scanned = Set.of(tree.command().toHandle());
     }
 
@@ -61,17 +64,19 @@ public final class GuardedCommand {
      */
     public static GuardedCommand start(
             Terminal terminal, List<Lease> leases, List<String> words, Duration ttl, Duration grace)
-            throws IOException {
+            throws IOException, InterruptedException {
         LeaseTime time = new LeaseTime(leases, ttl, grace);
         StandardStreams streams = StandardStreams.ofProcess();
         ProcessBuilder builder = streams.passTo(ExactCommand.of(words, variables(leases)));
         Watchdog watchdog = Watchdog.start(leases.getFirst().leaseId(), time.grace());
         watchdog.watch(Set.of(), time.untilKill());
+        GroupWitness witness = GroupWitness.start();
         GuardedCommand command;
         try {
-            command = new GuardedCommand(terminal, time, watchdog, ProcessTree.start(builder));
+            command = new GuardedCommand(terminal, time, watchdog, witness, ProcessTree.start(builder));
         } catch (IOException notStarted) {
-            watchdog.close();
+            watchdog.dismiss();
+            witness.dismiss();
             throw notStarted;
         }
         command.signals.listen();
@@ -119,7 +124,8 @@ public final class GuardedCommand {
             end(_ -> true);
             status = ExitStatus.LOST;
         }
-        watchdog.close(); // Not after a failure: this process then exits, and the watchdog ends the job.
+        watchdog.dismiss(); // Not after a failure: this process then exits, and the watchdog ends the job.
+        witness.dismiss();
         return status;
     }
 

@@ -15,7 +15,7 @@ import java.util.Set;
  */
 final class ProcessTree {
     private final Process command;
-    /** The children that this process had before, such as those of a shell that it has replaced. */
+    /** Children that are older than the command, such as those of a shell that this process replaced. */
     private final Set<ProcessHandle> strangers;
 
     // Guarded by this.

@@ -20,7 +20,7 @@ final class SignalRelay {
 
     private final ProcessTree tree;
     private final ProcessHandle command;
-    private final Watchdog witness;
+    private final GroupWitness witness;
     private final BooleanSupplier mayRun;
 
     /** The signals that are in their {@link #GROUP_DELAY}. Two of one name merge, as in the kernel. */
@@ -38,7 +38,7 @@ final class SignalRelay {
     }
 
     /** @param mayRun whether a command that was suspended may go on */
-    SignalRelay(ProcessTree tree, Watchdog witness, BooleanSupplier mayRun) {
+    SignalRelay(ProcessTree tree, GroupWitness witness, BooleanSupplier mayRun) {
         this.tree = tree;
         this.command = tree.command().toHandle();
         this.witness = witness;
@@ -50,7 +50,7 @@ final class SignalRelay {
      * started, because until then they shall have their usual effect on this process.
      */
     void listen() {
-        witness.witness();
+        witness.begin();
         Signals.listenToOthers(this::notify, this::suspend);
     }
 

@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -72,11 +74,13 @@ public final class Signals {
         Libc.ignore(number("QUIT"));
     }
 
-    /** Returns the names of this system's signals that may be passed on. */
-    static Stream<String> relayed() {
+    /** Returns the numbers of the chosen ones among the signals that may be passed on, as words for a shell. */
+    static String numbersOfRelayed(Predicate<String> chosen) {
         return Stream.of(REQUESTS, OTHER_ENDS, NOTICES, SUSPENSIONS)
                 .flatMap(Set::stream)
-                .filter(name -> number(name) != 0);
+                .filter(name -> chosen.test(name) && number(name) != 0)
+                .map(name -> Integer.toString(number(name)))
+                .collect(Collectors.joining(" "));
     }
 
     static boolean isRequest(String name) {

@@ -2,33 +2,26 @@ package dev.carabiner.internal.cli.process;
 
 import static java.util.stream.Collectors.joining;
 
-import java.io.IOException;
-import java.lang.ProcessBuilder.Redirect;
 import java.math.BigDecimal;
 import java.time.Duration;
-import java.util.Optional;
+import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * A small shell beside a job, which ends the job when this process cannot. If this process dies,
  * the shell's standard input ends, and it sends TERM, and KILL after the grace. If this process is
  * suspended, the shell's timer is not put off, and it sends KILL just before the lease ends.
  *
- * <p>It is also the witness of signals to the whole process group, which a process cannot tell from
- * those to itself alone.
- *
- * <p>On a system without {@code sh}, it does nothing.
+ * <p>Where the system has setsid(1), the shell leaves the process group, so that KILL or STOP to the
+ * group spares it.
  */
-final class Watchdog implements AutoCloseable {
+final class Watchdog {
     /** Runs each line that this process sends, until its input ends. */
     private static final String SCRIPT = """
             # Ends the job under lease $1 if carabiner dies or is suspended.
-            lease=$1 tenths=$2 signals=$3 job= timer=
-            trap '' QUIT PIPE $signals
-            witness() {
-              for signal in $signals; do trap "received_$signal=yes interrupted=yes" "$signal"; done
-            }
+            lease=$1 tenths=$2 job= timer=
+            trap '' QUIT $3
             descend() {
               echo "$1"
               for child in $(cat "/proc/$1/task/"*/children || pgrep -P "$1"); do descend "$child"; done
@@ -56,34 +49,29 @@ final class Watchdog implements AutoCloseable {
             kill_in() {
               cancel_timer
               (
-                trap '' $signals
                 trap 'kill -KILL $!; wait; exit' VTALRM
                 # Stays until it is canceled, so that no other process gets its id.
                 while sleep "$1" & wait $!; do tenths=0; kill -KILL $job; end_job; set -- 86400; done
               ) &
               timer=$!
             }
-            while interrupted=; read -r order || [ "$interrupted" ]; do eval "$order"; done
-            trap '' $signals
+            while read -r order; do eval "$order"; done
             end_job
             cancel_timer
             """;
 
-    /** Cancels the timer, so the shell cannot be a witness of it. */
+    /** Cancels the timer, so the shell must not ignore it. */
     private static final String OF_THE_TIMER = "VTALRM";
 
     private static final int TENTH_MILLIS = 100;
-    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(1);
 
-    private static final System.Logger LOG = System.getLogger(Watchdog.class.getName());
-
-    private final Optional<Process> shell;
+    private final Shell shell;
 
     // Owned by the thread that supervises the job.
     private Set<ProcessHandle> watched = Set.of();
     private Duration left = Duration.ZERO;
 
-    private Watchdog(Optional<Process> shell) {
+    private Watchdog(Shell shell) {
         this.shell = shell;
     }
 
@@ -95,19 +83,11 @@ final class Watchdog implements AutoCloseable {
      */
     static Watchdog start(String lease, Duration grace) {
         String tenths = Long.toString(grace.toMillis() / TENTH_MILLIS);
-        String signals = Signals.relayed()
-                .filter(name -> !name.equals(OF_THE_TIMER))
-                .map(name -> Integer.toString(Signals.number(name)))
-                .collect(joining(" "));
-        try {
-            return new Watchdog(
-                    Optional.of(new ProcessBuilder("sh", "-c", SCRIPT, "carabiner-watchdog", lease, tenths, signals)
-                            .redirectError(Redirect.DISCARD)
-                            .start()));
-        } catch (IOException noShell) {
-            LOG.log(System.Logger.Level.DEBUG, "if this process dies, its command runs on", noShell);
-            return new Watchdog(Optional.empty());
-        }
+        String ignored = Signals.numbersOfRelayed(name -> !name.equals(OF_THE_TIMER));
+        List<String> words = List.of("sh", "-c", SCRIPT, "carabiner-watchdog", lease, tenths, ignored);
+        Shell apart =
+                Shell.start(Stream.concat(Stream.of("setsid"), words.stream()).toList());
+        return new Watchdog(apart.hasStarted() ? apart : Shell.start(words));
     }
 
     /**
@@ -117,51 +97,20 @@ final class Watchdog implements AutoCloseable {
     void watch(Set<ProcessHandle> job, Duration untilKill) {
         if (!job.equals(watched) || untilKill.compareTo(left) > 0) {
             String ids = job.stream().map(one -> Long.toString(one.pid())).collect(joining(" "));
-            order("job='" + ids + "'; kill_in " + BigDecimal.valueOf(untilKill.toMillis(), 3));
+            shell.order("job='" + ids + "'; kill_in " + BigDecimal.valueOf(untilKill.toMillis(), 3));
         }
         watched = job;
         left = untilKill;
     }
 
-    /** From now on, the shell notes the signals that it receives. */
-    void witness() {
-        order("witness");
-    }
-
-    /** Whether the shell has received this signal since the last such question. */
-    synchronized boolean hasReceived(String signal) {
-        String flag = "received_" + Signals.number(signal);
-        order("echo \"$" + flag + "\"; " + flag + "=");
-        try {
-            return shell.isPresent() && "yes".equals(shell.get().inputReader().readLine());
-        } catch (IOException gone) {
-            return false;
-        }
-    }
-
     /** From now on, if this process dies, the job is killed at once: its grace has already begun. */
     void endGrace() {
-        order("tenths=0");
+        shell.order("tenths=0");
     }
 
-    /** Dismisses the watchdog, and waits a moment for it, so that it does not outlive this process. */
-    @Override
-    public void close() {
-        order("cancel_timer; exit");
-        try {
-            var _ = shell.isEmpty() || shell.get().waitFor(EXIT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException ending) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private void order(String command) {
-        try {
-            if (shell.isPresent()) {
-                shell.get().outputWriter().append(command + "\n").flush();
-            }
-        } catch (IOException gone) {
-            LOG.log(System.Logger.Level.DEBUG, "the watchdog of the command has ended", gone);
-        }
+    /** Ends the watchdog, which leaves the job alone. */
+    void dismiss() throws InterruptedException {
+        shell.order("cancel_timer");
+        shell.exit();
     }
 }

@@ -32,9 +32,9 @@ class WatchdogTest {
     }
 
     @AfterEach
-    void stop() {
+    void stop() throws Exception {
         if (job != null) {
-            watchdog.close();
+            watchdog.dismiss();
             job.descendants().forEach(ProcessHandle::destroyForcibly);
             job.destroyForcibly();
         }
@@ -53,16 +53,15 @@ class WatchdogTest {
     }
 
     @Test
-    void close_afterManyRenewals_leavesTheJobAlone_andNoProcessOfItsOwn() {
+    void dismiss_afterManyRenewals_leavesTheJobAlone_andNoProcessOfItsOwn() throws Exception {
         for (int renewal = 0; renewal < 200; renewal++) {
             watchdog.watch(Set.of(job.toHandle()), LONG.plusSeconds(renewal));
         }
-        assertThat(watchdog.hasReceived("TERM")).isFalse(); // Answered when all orders are done.
 
-        watchdog.close();
+        watchdog.dismiss();
 
-        assertThat(job.isAlive()).isTrue();
         TestCluster.awaitUntil("no shell and no timer", () -> ownProcesses().isEmpty());
+        assertThat(job.isAlive()).isTrue();
     }
 
     private List<String> ownProcesses() {

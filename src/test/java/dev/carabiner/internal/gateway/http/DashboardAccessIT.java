@@ -66,6 +66,7 @@ class DashboardAccessIT {
     @TempDir
     private Path folder;
 
+    @SuppressWarnings("NullAway.Init") // Each test starts it, with settings of its own.
     private ShopMember member;
 
     @BeforeAll
