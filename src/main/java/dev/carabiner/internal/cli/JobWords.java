@@ -20,10 +20,11 @@ final class JobWords implements IParameterConsumer {
         rest.clear();
     }
 
-    /** Refuses a call that could mean two things. */
+    /** Refuses a call that could mean two things, as when a variable for the name or the command is not set. */
     static void check(CommandSpec lock, String name, List<String> words) {
         List<String> all = lock.commandLine().getParseResult().originalArgs();
-        if (!all.subList(0, all.size() - words.size()).contains(END_OF_FLAGS)) {
+        List<String> before = all.subList(0, all.size() - words.size());
+        if (!before.contains(END_OF_FLAGS)) {
             Optional<String> flag =
                     words.stream().filter(word -> isFlagOf(lock, word)).findFirst();
             if (flag.isPresent()) {
@@ -34,12 +35,15 @@ final class JobWords implements IParameterConsumer {
                                 + TextTable.printable(words.getFirst())
                                 + " (expected: the flags of lock, then --, then the command)");
             }
-        } else if (words.isEmpty() && !(name.startsWith("-") && all.getLast().equals(name))) {
-            // An unset variable causes this. Only a name that looks like a flag needs -- without a command.
+        } else if (!before.getLast().equals(END_OF_FLAGS)) {
+            if (!name.startsWith("-")) {
+                throw new ParameterException(
+                        lock.commandLine(), "NAME: missing (expected: before --, unless it begins with a dash)");
+            }
+        } else if (words.isEmpty()) {
             throw new ParameterException(
                     lock.commandLine(),
-                    LockRunCommand.COMMAND + ": missing (expected: a name, and a command after --;"
-                            + " to hold the lock without a command, leave out --)");
+                    LockRunCommand.COMMAND + ": missing (expected: after --; to only hold the lock, leave out --)");
         }
     }
 

@@ -176,8 +176,8 @@ class LockJobIT {
 
     @Test
     void killed_endsOrphansToo() throws Exception {
-        shell.job("(setsid sleep 600 & echo $! > orphan); " + SLEEPER);
-        shell.enter("carabiner lock killed -- sh job");
+        shell.job("trap '' TERM; (setsid sleep 600 & echo $! > orphan); " + SLEEPER);
+        shell.enter("carabiner lock killed --ttl 10m --grace 300ms -- sh job");
         ProcessHandle job = shell.awaitProcess("pid");
         ProcessHandle orphan = shell.awaitProcess("orphan");
 
@@ -208,13 +208,10 @@ class LockJobIT {
 
     @Test
     void stopped_beyondItsLease_hasTheJobKilled_andExitsWith75() throws Exception {
-        shell.job("echo $$ > pid; (sleep 600 & echo $! > orphan); until [ -e go ]; do sleep 0.05; done;"
-                + " kill -STOP $PPID; exec sleep 600");
-        shell.enter("carabiner lock stopped --ttl 3s -- sh job");
+        shell.job("echo $$ > pid; kill -STOP $PPID; (env -i sleep 600 & echo $! > orphan); exec sleep 600");
+        shell.enter("carabiner lock stopped --ttl 4s -- sh job");
         ProcessHandle job = shell.awaitProcess("pid");
         ProcessHandle orphan = shell.awaitProcess("orphan");
-
-        shell.touch("go");
 
         assertKilledWhileSuspended("stopped", job, orphan);
     }
@@ -228,6 +225,38 @@ class LockJobIT {
         shell.press(CTRL_Z);
 
         assertKilledWhileSuspended("suspended", job);
+    }
+
+    @Test
+    void ctrlZ_beyondTheLeaseOfANestedLock_neverLetsTheJobGoOn() throws Exception {
+        shell.job(SLEEPER);
+        shell.enter("carabiner lock outer --ttl 10m -- carabiner lock inner --ttl 3s -- sh job");
+        ProcessHandle job = shell.awaitProcess("pid");
+
+        shell.press(CTRL_Z);
+
+        assertKilledWhileSuspended("inner", job);
+    }
+
+    @Test
+    void hup_thatTheCommandSurvives_endsNoLaterWork() throws Exception {
+        shell.job("trap 'hup=yes' HUP; kill -HUP $PPID; until [ \"$hup\" ]; do sleep 0.02; done;"
+                + " (until [ -e go ]; do sleep 0.02; done; echo > uploaded) &");
+        shell.enter("carabiner lock reloaded -- sh job; echo $? > status");
+        shell.awaitText("keeping the lock");
+
+        shell.touch("go");
+
+        shell.assertStatus(0);
+        assertThat(shell.read("uploaded")).isNotEmpty();
+    }
+
+    @Test
+    void hundredsOfOrphans_keepTheLockBeyondItsTtl() throws Exception {
+        shell.job("for one in $(seq 300); do (sleep 5 &); done; sleep 5");
+        shell.enter("carabiner lock many --ttl 4s -- sh job; echo $? > status");
+
+        shell.assertStatus(0);
     }
 
     @Test

@@ -14,6 +14,7 @@ import dev.carabiner.TestJvm;
 import dev.carabiner.ThreeMembers;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -74,6 +75,27 @@ class LockShellIT {
         shell.enter("typed text");
         shell.assertStatus(0);
         assertThat(shell.read("line")).isEqualTo("typed text\n");
+    }
+
+    @Test
+    void messageFromTheBackground_afterSttyTostop_suspendsNothing() throws Exception {
+        shell.enter("stty tostop; carabiner lock tostop --at-most 300ms -- sleep 600 & wait $!; echo $? > status");
+
+        shell.assertStatus(75);
+        shell.awaitText("the time of --at-most is over");
+    }
+
+    @Test
+    void term_toAllThatAreCalledCarabiner_reachesTheJob() throws Exception {
+        shell.job("echo $PPID > lock; exec sleep 600");
+        shell.enter("carabiner lock named -- sh job; echo $? > status");
+        ProcessHandle lock = shell.awaitGuarding("lock");
+
+        Stream.concat(lock.descendants(), Stream.of(lock))
+                .filter(one -> one.info().commandLine().orElse("").contains("carabiner"))
+                .forEach(ProcessHandle::destroy);
+
+        shell.assertStatus(128 + 15);
     }
 
     @Test
@@ -167,7 +189,7 @@ class LockShellIT {
             a echo -h db       | -h: could be meant for lock or for echo
             a echo --wait=5s   | --wait: could be meant for lock or for echo
             a -- $UNSET        | CMD: missing
-            $UNSET -- true     | CMD: missing
+            $UNSET -- nice id  | NAME: missing
             a -E 256 -- true   | -E: 256 (expected: 0 to 255)
             """)
     void callThatCouldMeanTwoThings_isRefused(String call, String reason) throws Exception {

@@ -109,7 +109,7 @@ final class TerminalShell implements AutoCloseable {
                 "signal handlers",
                 () -> hasSignal(lock, "SigIgn", QUIT)
                         && lock.children()
-                                .filter(child -> proc(child, "cmdline").contains("carabiner-witness"))
+                                .filter(child -> proc(child, "cmdline").contains("$script"))
                                 .anyMatch(witness -> hasSignal(witness, "SigCgt", TERM)));
         return lock;
     }

@@ -1,6 +1,6 @@
 package dev.carabiner.internal.cli.process;
 
-import java.util.List;
+import java.util.Map;
 
 /**
  * A shell in the process group of this process, which notes the signals that it receives. By itself,
@@ -9,8 +9,6 @@ import java.util.List;
 final class GroupWitness {
     /** A signal ends a read, as the end of the input does. */
     private static final String SCRIPT = """
-            # Notes the signals $1 for carabiner.
-            signals=$1
             trap '' QUIT $signals
             begin() {
               for signal in $signals; do trap "received_$signal=yes interrupted=yes" "$signal"; done
@@ -25,8 +23,7 @@ final class GroupWitness {
     }
 
     static GroupWitness start() {
-        return new GroupWitness(
-                Shell.start(List.of("sh", "-c", SCRIPT, "carabiner-witness", Signals.numbersOfRelayed(_ -> true))));
+        return new GroupWitness(Shell.start(SCRIPT, Map.of("signals", Signals.numbersOfRelayed(_ -> true))));
     }
 
     /** Call this when the command has started: an earlier signal has not reached it. */

@@ -33,6 +33,8 @@ public final class GuardedCommand {
     /** The kernel cannot kill a process that waits for a lost disk, or that belongs to another user. */
     private static final Duration KILL_TIMEOUT = Duration.ofSeconds(5);
 
+    private static final int NAMED_LIMIT = 5;
+
     private final Terminal terminal;
     private final LeaseTime time;
     private final Watchdog watchdog;
@@ -69,11 +71,14 @@ public final class GuardedCommand {
         StandardStreams streams = StandardStreams.ofProcess();
         ProcessBuilder builder = streams.passTo(ExactCommand.of(words, variables(leases)));
         Watchdog watchdog = Watchdog.start(leases.getFirst().leaseId(), time.grace());
-        watchdog.watch(Set.of(), time.untilKill());
         GroupWitness witness = GroupWitness.start();
+        Set<ProcessHandle> strangers = ProcessTree.prepare();
+        watchdog.spare(strangers);
+        watchdog.watch(Set.of(), time.untilKill());
         GuardedCommand command;
         try {
-            command = new GuardedCommand(terminal, time, watchdog, witness, ProcessTree.start(builder));
+            command =
+                    new GuardedCommand(terminal, time, watchdog, witness, new ProcessTree(builder.start(), strangers));
         } catch (IOException notStarted) {
             watchdog.dismiss();
             witness.dismiss();
@@ -114,7 +119,8 @@ public final class GuardedCommand {
         int status;
         try {
             status = supervise(atMost);
-            Optional<String> doubt = time.reasonToDoubt();
+            Optional<String> doubt = time.reasonToDoubt()
+                    .or(() -> watchdog.wasDue() ? Optional.of("the lock was renewed too late") : Optional.empty());
             if (doubt.isPresent()) {
                 terminal.complain(doubt.get() + ": the command may not have finished");
                 status = ExitStatus.LOST;
@@ -138,7 +144,9 @@ public final class GuardedCommand {
         if (tree.hasEnded()) {
             return status;
         }
-        Optional<Received> cause = signals.causeOf(status).or(signals::request);
+        // A command that succeeds after HUP or INT has given the signal another meaning, such as to reload.
+        Optional<Received> asked = signals.takeRequest().filter(signal -> status != 0 || signal.isTerm());
+        Optional<Received> cause = signals.causeOf(status).or(() -> asked);
         if (cause.isPresent()) {
             endAfter(cause.get());
             return status;
@@ -180,7 +188,7 @@ public final class GuardedCommand {
 
     /** Many programs take a second TERM as the order to stop at once, so each gets only one. */
     private void endAfter(Received signal) throws InterruptedException {
-        end(process -> !(signal.name().equals("TERM") && signal.hasReached(process)));
+        end(process -> !(signal.isTerm() && signal.hasReached(process)));
     }
 
     /** Ends the processes that still run: TERM first, and KILL after the grace. */
@@ -220,7 +228,12 @@ public final class GuardedCommand {
     }
 
     private static String named(Set<ProcessHandle> processes) {
-        return processes.stream().sorted().map(one -> "process " + one.pid()).collect(joining(", "));
+        String more = processes.size() > NAMED_LIMIT ? " and " + (processes.size() - NAMED_LIMIT) + " more" : "";
+        return processes.stream()
+                .sorted()
+                .limit(NAMED_LIMIT)
+                .map(one -> "process " + one.pid())
+                .collect(joining(", ", "", more));
     }
 
     /** The job may not go on; the message says why. */

@@ -52,6 +52,10 @@ final class Libc {
         var _ = call("signal", signal, SIG_IGN, 0);
     }
 
+    static void blockInThisThread(int signal) {
+        var _ = call("sighold", signal, 0, 0);
+    }
+
     static void restoreDefault(int signal) {
         var _ = call("signal", signal, SIG_DFL, 0);
     }

@@ -11,10 +11,12 @@ import java.util.Optional;
  *
  * @param state a letter, such as R, S, or Z for a zombie
  * @param threads how many threads it has
+ * @param ignored a bit for each signal that it ignores; the lowest is for signal 1
  */
-record ProcessStat(char state, int threads) {
+record ProcessStat(char state, int threads, long ignored) {
     private static final int STATE = 0;
     private static final int THREADS = 17;
+    private static final int IGNORED = 30;
 
     /** Returns nothing if there is no such process, or if this is not Linux. */
     static Optional<ProcessStat> of(long pid) {
@@ -29,7 +31,8 @@ record ProcessStat(char state, int threads) {
     /** Skips the name of the program, which stands in brackets and may contain some itself. */
     static ProcessStat parse(String line) {
         String[] fields = line.substring(line.lastIndexOf(')') + 2).split(" ", -1);
-        return new ProcessStat(fields[STATE].charAt(0), Integer.parseInt(fields[THREADS]));
+        return new ProcessStat(
+                fields[STATE].charAt(0), Integer.parseInt(fields[THREADS]), Long.parseLong(fields[IGNORED]));
     }
 
     /**
@@ -38,6 +41,10 @@ record ProcessStat(char state, int threads) {
      */
     boolean isDead() {
         return state == 'X' || (state == 'Z' && threads <= 1);
+    }
+
+    boolean ignores(int signal) {
+        return (ignored >> (signal - 1) & 1) == 1;
     }
 
     /** Whether a signal has suspended it, or a debugger. */

@@ -1,11 +1,15 @@
 package dev.carabiner.internal.cli.process;
 
 import static java.util.function.Predicate.not;
+import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toUnmodifiableSet;
 
-import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -21,17 +25,17 @@ final class ProcessTree {
     // Guarded by this.
     private final Set<ProcessHandle> known = new HashSet<>();
 
-    private ProcessTree(Process command, Set<ProcessHandle> strangers) {
+    /** @param strangers from {@link #prepare}; this process must start no further one but the command */
+    ProcessTree(Process command, Set<ProcessHandle> strangers) {
         this.command = command;
         this.strangers = strangers;
         known.add(command.toHandle());
     }
 
-    /** Starts the command. This process must start no other one afterward. */
-    static ProcessTree start(ProcessBuilder command) throws IOException {
+    /** From now on this process adopts orphans. Returns the children that it has already. */
+    static Set<ProcessHandle> prepare() {
         Libc.adoptOrphans();
-        Set<ProcessHandle> strangers = ProcessHandle.current().children().collect(toUnmodifiableSet());
-        return new ProcessTree(command.start(), strangers);
+        return ProcessHandle.current().children().collect(toUnmodifiableSet());
     }
 
     Process command() {
@@ -54,19 +58,21 @@ final class ProcessTree {
      * left an orphan behind while the scan was under way.
      */
     private boolean scan() {
-        List<ProcessHandle> children = ProcessHandle.current()
-                .children()
-                .filter(not(strangers::contains))
-                .toList();
-        known.addAll(children);
+        ProcessHandle self = ProcessHandle.current();
+        // Only one call of descendants, because each reads the whole table.
+        Map<Optional<ProcessHandle>, List<ProcessHandle>> byParent =
+                self.descendants().filter(not(strangers::contains)).collect(groupingBy(ProcessHandle::parent));
+        List<ProcessHandle> children = byParent.getOrDefault(Optional.of(self), List.of());
+        Deque<ProcessHandle> found = new ArrayDeque<>(children);
+        while (!found.isEmpty()) {
+            ProcessHandle next = found.remove();
+            known.add(next);
+            found.addAll(byParent.getOrDefault(Optional.of(next), List.of()));
+        }
         known.removeIf(not(ProcessTree::isRunning));
         children.stream()
                 .filter(child -> !known.contains(child) && child.pid() != command.pid()) // The JDK reaps that one.
                 .forEach(Libc::reap);
-        List<ProcessHandle> roots = known.stream()
-                .filter(one -> one.parent().filter(known::contains).isEmpty())
-                .toList();
-        roots.forEach(root -> root.descendants().filter(ProcessTree::isRunning).forEach(known::add));
         return !children.isEmpty() || !known.isEmpty();
     }
 

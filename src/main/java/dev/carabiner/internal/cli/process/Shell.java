@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A shell beside this process, whose script takes orders on standard input. If it cannot start, or has gone, orders do nothing. */
 final class Shell {
@@ -18,10 +20,20 @@ final class Shell {
         this.process = process;
     }
 
-    static Shell start(List<String> words) {
+    /**
+     * The script and its values travel in the environment. As arguments, other users could read them,
+     * and {@code pkill -f carabiner} would hit the shell.
+     *
+     * @param launcher the words of a program that turns into the shell
+     */
+    static Shell start(String script, Map<String, String> variables, String... launcher) {
+        List<String> words = Stream.concat(Stream.of(launcher), Stream.of("sh", "-c", "eval \"$script\""))
+                .toList();
+        ProcessBuilder shell = new ProcessBuilder(words).redirectError(Redirect.DISCARD);
+        shell.environment().putAll(variables);
+        shell.environment().put("script", script);
         try {
-            return new Shell(Optional.of(
-                    new ProcessBuilder(words).redirectError(Redirect.DISCARD).start()));
+            return new Shell(Optional.of(shell.start()));
         } catch (IOException missing) {
             LOG.log(System.Logger.Level.DEBUG, words.getFirst() + " cannot be started", missing);
             return new Shell(Optional.empty());

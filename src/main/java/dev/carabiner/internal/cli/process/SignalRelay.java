@@ -5,6 +5,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -28,10 +30,16 @@ final class SignalRelay {
     /** The latest of each name among the signals that end a process. */
     private final Map<String, Received> ends = new ConcurrentHashMap<>();
 
-    private volatile Optional<Received> request = Optional.empty();
+    private final AtomicReference<Optional<Received>> request = new AtomicReference<>(Optional.empty());
+    /** Counts suspensions and continuations. A suspension that was asked for before the latest one is void. */
+    private final AtomicLong turn = new AtomicLong();
 
     /** A signal that this process has received. */
     record Received(String name, boolean byGroup) {
+        boolean isTerm() {
+            return name.equals("TERM");
+        }
+
         boolean hasReached(ProcessHandle process) {
             return byGroup && Libc.isInOurGroup(process);
         }
@@ -59,7 +67,7 @@ final class SignalRelay {
         receive(name).ifPresent(signal -> {
             ends.put(name, signal);
             if (Signals.isRequest(name)) {
-                request = Optional.of(signal);
+                request.set(Optional.of(signal));
             }
             pass(signal);
         });
@@ -67,7 +75,12 @@ final class SignalRelay {
 
     /** Returns the latest signal by which a person or a supervisor asked this process to end. */
     Optional<Received> request() {
-        return request;
+        return request.get();
+    }
+
+    /** As {@link #request}, and forgets it. */
+    Optional<Received> takeRequest() {
+        return request.getAndSet(Optional.empty());
     }
 
     /** Returns the signal that this exit status of the command names, if this process received it. */
@@ -82,7 +95,7 @@ final class SignalRelay {
             receive(name).ifPresent(this::pass);
             return;
         }
-        pending.removeIf(Signals::isSuspension);
+        turn.incrementAndGet();
         if (mayRun.getAsBoolean()) {
             tree.running().forEach(one -> Signals.send("CONT", one));
         }
@@ -91,15 +104,22 @@ final class SignalRelay {
     /**
      * Suspends the job, and then this process, which stops renewing the lock. A command that has
      * received the signal itself may first tidy its terminal, or refuse. If it does not stop within a
-     * second, neither does this process.
+     * second, neither does this process. Those that ignore the signal run on, such as the watchdog of
+     * a nested lock.
      */
     private void suspend(String name) {
-        receive(name)
+        long askedIn = turn.get();
+        boolean isWanted = receive(name)
                 .filter(signal -> !signal.hasReached(command) || stopsSoon())
-                .ifPresent(_ -> {
-                    tree.running().forEach(one -> Signals.send("STOP", one));
-                    Signals.send("STOP", ProcessHandle.current());
-                });
+                .isPresent();
+        if (isWanted && turn.compareAndSet(askedIn, askedIn + 1)) {
+            tree.running().stream()
+                    .filter(one -> ProcessStat.of(one.pid())
+                            .filter(stat -> stat.ignores(Signals.number(name)))
+                            .isEmpty())
+                    .forEach(one -> Signals.send("STOP", one));
+            Signals.send("STOP", ProcessHandle.current());
+        }
     }
 
     private boolean stopsSoon() {
@@ -113,14 +133,14 @@ final class SignalRelay {
         return true;
     }
 
-    /** Returns nothing if the signal merges with an earlier one, or if CONT cancels it. */
+    /** Returns nothing if the signal merges with an earlier one. */
     private Optional<Received> receive(String name) {
         if (!pending.add(name)) {
             return Optional.empty();
         }
         pause(GROUP_DELAY);
-        boolean stands = pending.remove(name);
-        return Optional.of(new Received(name, witness.hasReceived(name))).filter(_ -> stands);
+        pending.remove(name);
+        return Optional.of(new Received(name, witness.hasReceived(name)));
     }
 
     private void pass(Received signal) {

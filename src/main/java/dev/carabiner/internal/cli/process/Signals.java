@@ -65,12 +65,14 @@ public final class Signals {
 
     /**
      * From now on tells the listeners of signals that have no effect on a process that does not use
-     * them, and of those that suspend it. Ignores QUIT, because a thread dump into a stalled
-     * stream would stop all threads.
+     * them, and of those that suspend it.
      */
     static void listenToOthers(Consumer<String> notices, Consumer<String> suspensions) {
         unused(NOTICES).forEach(name -> listen(name, notices));
         unused(SUSPENSIONS).forEach(name -> listen(name, suspensions));
+        // After stty tostop, a message from the background would suspend the whole job.
+        StandardStreams.ofProcess().beforeEachError(() -> Libc.blockInThisThread(number("TTOU")));
+        // A thread dump into a stalled stream would stop all threads.
         Libc.ignore(number("QUIT"));
     }
 
@@ -85,10 +87,6 @@ public final class Signals {
 
     static boolean isRequest(String name) {
         return REQUESTS.contains(name);
-    }
-
-    static boolean isSuspension(String name) {
-        return SUSPENSIONS.contains(name);
     }
 
     /** Sends a signal. On a system without signals, a request ends the process, and the others do nothing. */

@@ -18,6 +18,7 @@ final class QueuedOutput extends OutputStream {
 
     private final OutputStream out;
     private final LongConsumer onDropped;
+    private volatile Runnable beforeWrite = () -> {};
 
     // Guarded by this.
     private ByteArrayOutputStream queue = new ByteArrayOutputStream();
@@ -62,6 +63,10 @@ final class QueuedOutput extends OutputStream {
         }
     }
 
+    void beforeEachWrite(Runnable step) {
+        beforeWrite = step;
+    }
+
     /** Waits until all is written, but no longer than this. */
     synchronized void awaitWritten(Duration timeout) throws InterruptedException {
         long deadlineNanos = System.nanoTime() + timeout.toNanos();
@@ -77,6 +82,7 @@ final class QueuedOutput extends OutputStream {
                 if (batch.droppedAfter() > 0) {
                     onDropped.accept(batch.droppedAfter());
                 }
+                beforeWrite.run();
                 try {
                     batch.bytes().writeTo(out);
                 } catch (IOException unwritable) {

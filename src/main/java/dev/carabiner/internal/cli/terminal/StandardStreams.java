@@ -136,6 +136,11 @@ public final class StandardStreams {
                 .log(System.Logger.Level.WARNING, "standard error was stalled; lines dropped: " + lines);
     }
 
+    /** Runs a step on the thread that writes to standard error, before each write. */
+    public void beforeEachError(Runnable step) {
+        errors.ifPresent(queue -> queue.beforeEachWrite(step));
+    }
+
     /** Gives standard error a moment to take what is queued. Call this before the process ends. */
     public void awaitErrors() {
         try {

@@ -12,15 +12,16 @@ class ProcessStatTest {
     @ParameterizedTest
     @ValueSource(strings = {"(java)", "(a b)", "(a) Z 1 (b)", "(())", "(\n)", "(caf\u00e9)"})
     void parse_skipsAnyNameOfAProgram(String name) {
-        assertThat(ProcessStat.parse("17 " + name + " S 1 16 15 34816 14" + AFTER_TERMINAL + "3 0 151793"))
-                .isEqualTo(new ProcessStat('S', 3));
+        assertThat(ProcessStat.parse("17 " + name + " S 1 16 15 34816 14" + AFTER_TERMINAL + "3 0 151793"
+                        + " 0".repeat(10) + " 6 9"))
+                .isEqualTo(new ProcessStat('S', 3, 6));
     }
 
     @Test
     void isDead_ofAZombie_unlessOnlyItsFirstThreadHasEnded() {
-        assertThat(new ProcessStat('Z', 1).isDead()).isTrue();
-        assertThat(new ProcessStat('X', 1).isDead()).isTrue();
-        assertThat(new ProcessStat('Z', 2).isDead()).isFalse();
-        assertThat(new ProcessStat('D', 1).isDead()).isFalse();
+        assertThat(new ProcessStat('Z', 1, 0).isDead()).isTrue();
+        assertThat(new ProcessStat('X', 1, 0).isDead()).isTrue();
+        assertThat(new ProcessStat('Z', 2, 0).isDead()).isFalse();
+        assertThat(new ProcessStat('D', 1, 0).isDead()).isFalse();
     }
 }
