@@ -50,6 +50,24 @@ class DashboardNamesIT {
     }
 
     @Test
+    void emojiAndScriptsWithJoiners_getNoMarks() throws Exception {
+        haveLocksNamed(
+                "\u2764\ufe0f love",
+                "\ud83d\udc68\u200d\ud83d\udc69\u200d\ud83d\udc67",
+                "1\ufe0f\u20e3",
+                "\u0645\u06cc\u200c\u062e\u0648\u0627\u0647\u0645",
+                "\u0915\u094d\u200d\u0937",
+                "\u5c71\u7530\u3000\u592a\u90ce",
+                "a\u200db");
+        page.open();
+        page.browser.awaitValue(WIDTHS + ".length", "7");
+
+        assertThat(page.browser.evaluate(
+                        "[...document.querySelectorAll('#locks .name .inkless')].map(one => one.closest('a').text)"))
+                .isEqualTo("a\u200db");
+    }
+
+    @Test
     void name_isCopiedAsTyped_andReversesNoText() throws Exception {
         String name = " a  b ";
         JsonObject lock = ShopDocuments.lock(1);

@@ -51,6 +51,20 @@ class DashboardStepsIT {
     }
 
     @Test
+    void drain_ofAMemberThatDiesMeanwhile_isNoLongerOffered() throws Exception {
+        askToDrain("node-3");
+        JsonObject cluster = withVoters("degraded: 2 of 3 voters are present", "a", "node-2", "node-3");
+        cluster.getJsonObject("raft").put("missing", JsonArray.of("node-3"));
+
+        page.member.answer("cluster.get", cluster);
+
+        page.browser.awaitText("drain", "node-3 is not responding");
+        assertThat(page.browser.text("drain")).doesNotContain("All grants");
+        assertThat(page.browser.evaluate("document.getElementById('drain-go').checkVisibility()"))
+                .isEqualTo("false");
+    }
+
+    @Test
     void reasonOfSpaces_isNoReason() throws Exception {
         page.open();
         page.browser.awaitText("health", "Healthy");

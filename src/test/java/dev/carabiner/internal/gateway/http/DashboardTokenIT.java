@@ -89,6 +89,41 @@ class DashboardTokenIT {
     }
 
     @Test
+    void tokenThatExpiresWhileTheMemberIsAway_isNotReplacedUnchecked_andLeavesNothing() throws Exception {
+        NewToken ops =
+                NewToken.of("ops", List.of("admin"), Optional.of(Instant.now().plusSeconds(3_600)));
+        page.requireTokens(ops);
+        // The page asks for the next token at once, and its token lasts until the test says otherwise.
+        page.browser.open(page.member.page(), """
+                const parse = Date.parse;
+                window.left = 2000;
+                Date.parse = text => parse(text) > Date.now() ? Date.now() + window.left : parse(text);""");
+        page.signIn(ops.token());
+        page.browser.awaitText("refused", "expires soon");
+        page.browser.awaitText("locks-count", "47 locks");
+        page.member.close();
+        page.browser.awaitText("link", "Not connected");
+
+        page.signIn(admin.token());
+        page.browser.awaitText("refused", "cannot check");
+        page.browser.evaluate("window.left = -1");
+
+        page.browser.awaitValue("document.getElementById('locks') === null", "true");
+    }
+
+    @Test
+    void back_bringsNothingOfAToken() throws Exception {
+        page.requireTokens(admin);
+        openAs(admin);
+
+        // As when the browser takes the page from its back/forward cache.
+        page.browser.evaluate("dispatchEvent(new PageTransitionEvent('pageshow', {persisted: true}))");
+
+        page.browser.awaitText("refused", "Enter your token again");
+        assertThat(everything()).doesNotContain("holder 1", "signed in as");
+    }
+
+    @Test
     void tokenThatWasRefused_worksOnceTheMemberHasReadIt() throws Exception {
         NewToken late = ShopPage.token("late", "admin");
         page.requireTokens(admin);

@@ -3,21 +3,24 @@
 /** @typedef {{required: number, voters: string[], missing: string[]}} Raft */
 
 /**
- * @param {string} name of the member to drain
+ * @param {{name: string, isUp: boolean}} member the one to drain
  * @param {Raft | null} raft the part `raft` of `cluster.get`, or null if it is not known now
  * @param {string[]} spares the members that may vote, and do not
- * @returns {{warning: string, text: string}} the warning is empty if the cluster goes on granting locks
+ * @returns {{warning: string, text: string, isRefused?: boolean}} the warning is empty if grants go on
  */
-export function effectOfDrain(name, raft, spares) {
+export function effectOfDrain({ name, isUp }, raft, spares) {
   const handsOver = `Other members take over the locks that ${name} serves. Leases and waits are kept. Its process then exits.`;
   if (raft === null) {
     return { warning: 'All grants may stop: the page does not know the voters at the moment.', text: `The process of ${name} exits.` };
+  }
+  if (!isUp) {
+    return { warning: '', text: `${name} is not responding, or has left.`, isRefused: true };
   }
   if (!raft.voters.includes(name)) {
     return { warning: '', text: handsOver };
   }
   if (raft.required === 1) {
-    return { warning: 'The only voter cannot be drained.', text: 'To stop the whole cluster, stop its processes.' };
+    return { warning: 'The only voter cannot be drained.', text: 'To stop the whole cluster, stop its processes.', isRefused: true };
   }
   const left = raft.voters.length - raft.missing.length - 1;
   const quorum = Math.floor(raft.required / 2) + 1;

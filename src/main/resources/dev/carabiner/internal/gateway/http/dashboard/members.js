@@ -40,7 +40,9 @@ export class Members {
     if (at('drain').open && !at('drain-go').disabled) {
       // The voters may change while the question is open.
       const spares = all.filter(one => one.isUp && one.state === 'active' && one.votes && !raft?.voters.includes(one.name));
-      const { warning, text } = effectOfDrain(this.#draining, raft, spares.map(one => one.name));
+      const member = all.find(one => one.name === this.#draining) ?? { name: this.#draining, isUp: false };
+      const { warning, text, isRefused = false } = effectOfDrain(member, raft, spares.map(one => one.name));
+      at('drain-go').hidden = isRefused;
       write(at('drain-warning'), warning);
       write(at('drain-text'), text);
     }

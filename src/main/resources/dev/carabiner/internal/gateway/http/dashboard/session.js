@@ -36,6 +36,8 @@ export class Session {
     this.#client = connect(undefined, { discover: false, credential: why => this.#askForToken(why) });
     this.#client.onState(({ state, error }) => this.#entered(state, error));
     onSubmit(at('login'), () => this.#useToken());
+    // A page from the back/forward cache has not heard whether its token was revoked.
+    addEventListener('pageshow', ({ persisted }) => persisted && this.token !== null && reload('Enter your token again.'));
     setInterval(() => this.#check(), CHECK_INTERVAL);
     setTimeout(() => this.#check(), PATIENCE);
   }
@@ -192,6 +194,10 @@ export class Session {
       write(at('refused'), 'Enter a token.');
       return;
     }
+    if (!this.isConnected && this.#identity) {
+      write(at('refused'), 'The member cannot check a new token now. Enter it when the page is connected again.');
+      return;
+    }
     if (this.isConnected) {
       try {
         // The client would not report a refusal here, because its socket goes on with the old token.
@@ -213,6 +219,9 @@ export class Session {
   async #check() {
     if (this.#client.identity !== this.#identity) {
       this.#changed(); // A new token on an open socket changes no state of the client.
+    }
+    if (this.isCut && Date.parse(this.#identity?.expires) <= Date.now()) {
+      reload('Your token has expired.'); // The member is not there to say so.
     }
     if (!this.isCut || document.hidden) {
       return;

@@ -3,9 +3,18 @@
 /** These characters are invisible, look like a space, or reverse the text behind them. */
 export const INKLESS = /(?![ \n])[\p{Cc}\p{Cf}\p{Z}\p{Default_Ignorable_Code_Point}]/gu;
 
-/** The page itself writes a no-break space before a percent sign. */
-const IN_A_SENTENCE = new RegExp(`( {2,}|(?!\u00a0%)${INKLESS.source})`, 'u');
-const IN_A_WHOLE = new RegExp(`( {2,}|^ | $|(?!\u00a0%)${INKLESS.source})`, 'u');
+/** Where such characters belong to the spelling, or to the page's own text. */
+const USUAL = [
+  /(?<=[^\p{ASCII}\p{Script=Latin}])[\u{e0020}-\u{e007f}]/u, // The tags of a flag.
+  /(?<=[^\p{ASCII}\p{Script=Latin}])(?:\p{Join_Control}|\p{Variation_Selector})/u, // Emoji, Persian, Hindi, Han.
+  /\p{Variation_Selector}\p{Enclosing_Mark}/u, // A keycap.
+  /(?<=\P{ASCII})\u3000\P{ASCII}/u, // The space of Chinese and Japanese.
+  /\u00a0%/u,
+].map(({ source }) => source);
+
+const MARKED = `(?!${USUAL.join('|')})${INKLESS.source}`;
+const IN_A_SENTENCE = new RegExp(`( {2,}| (?=,)|${MARKED})`, 'u');
+const IN_A_WHOLE = new RegExp(`( {2,}| (?=,)|^ | $|${MARKED})`, 'u');
 
 /**
  * Returns the text with a mark on each such place. The marks are only styles, so a copy is the text as it was.
