@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A shell beside this process, whose script takes orders on standard input. If it cannot start, or has gone, orders do nothing. */
+/**
+ * A shell beside this process, whose script takes orders on standard input. If it cannot start, or has
+ * gone, orders do nothing.
+ */
 final class Shell {
     private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(1);
 

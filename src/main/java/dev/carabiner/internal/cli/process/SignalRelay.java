@@ -30,7 +30,7 @@ final class SignalRelay {
     /** The latest of each name among the signals that end a process. */
     private final Map<String, Received> ends = new ConcurrentHashMap<>();
 
-    private final AtomicReference<Optional<Received>> request = new AtomicReference<>(Optional.empty());
+    private final AtomicReference<Received> request = new AtomicReference<>();
     /** Counts suspensions and continuations. A suspension that was asked for before the latest one is void. */
     private final AtomicLong turn = new AtomicLong();
 
@@ -67,7 +67,7 @@ final class SignalRelay {
         receive(name).ifPresent(signal -> {
             ends.put(name, signal);
             if (Signals.isRequest(name)) {
-                request.set(Optional.of(signal));
+                request.set(signal);
             }
             pass(signal);
         });
@@ -75,12 +75,12 @@ final class SignalRelay {
 
     /** Returns the latest signal by which a person or a supervisor asked this process to end. */
     Optional<Received> request() {
-        return request.get();
+        return Optional.ofNullable(request.get());
     }
 
     /** As {@link #request}, and forgets it. */
     Optional<Received> takeRequest() {
-        return request.getAndSet(Optional.empty());
+        return Optional.ofNullable(request.getAndSet(null));
     }
 
     /** Returns the signal that this exit status of the command names, if this process received it. */
