@@ -6,6 +6,7 @@ import dev.carabiner.ErrorCode;
 import dev.carabiner.internal.access.NewToken;
 import dev.carabiner.internal.gateway.Await;
 import dev.carabiner.internal.gateway.RawPeer;
+import dev.carabiner.internal.gateway.server.ScriptedGateways;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -109,6 +110,21 @@ class DashboardTokenIT {
         page.browser.evaluate("window.left = -1");
 
         page.browser.awaitValue("document.getElementById('locks') === null", "true");
+    }
+
+    @Test
+    void identity_outlivesARestartOfTheMember_onlyIfThatAsksForTheTokenAgain() throws Exception {
+        page.requireTokens(admin);
+        openAs(admin);
+
+        page.restart(settings -> ScriptedGateways.askingForTokens(settings, page.tokenFile()));
+        page.browser.awaitText("cluster-events", "has reconnected");
+        assertThat(page.browser.text("where")).contains("signed in as root");
+
+        page.restart(settings -> settings);
+        page.member.haveLocks(3);
+        page.browser.awaitText("locks-count", "3 locks");
+        assertThat(page.browser.text("where")).doesNotContain("signed in as");
     }
 
     @Test

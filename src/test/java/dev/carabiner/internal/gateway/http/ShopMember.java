@@ -22,7 +22,7 @@ import java.util.function.Function;
  * members and 47 locks, until the test says otherwise.
  */
 final class ShopMember {
-    static final GatewaySettings SETTINGS = TestGatewaySettings.of("127.0.0.1", 0, 1, 65_536, 4_096, 100);
+    static final GatewaySettings SETTINGS = settings(0);
 
     final ScriptedOperations operations = new ScriptedOperations();
     private final Gateways gateways;
@@ -33,6 +33,10 @@ final class ShopMember {
         answer("cluster.get", ShopDocuments.cluster("whole: all 3 voters are present", 1));
         haveMembers(3);
         haveLocks(47);
+    }
+
+    static GatewaySettings settings(int port) {
+        return TestGatewaySettings.of("127.0.0.1", port, 1, 65_536, 4_096, 100);
     }
 
     static ShopMember open(Vertx vertx) throws Exception {

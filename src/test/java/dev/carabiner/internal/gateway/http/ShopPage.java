@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.access.NewToken;
 import dev.carabiner.internal.gateway.Await;
+import dev.carabiner.internal.gateway.server.GatewaySettings;
 import dev.carabiner.internal.gateway.server.ScriptedGateways;
 import io.vertx.core.Vertx;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -90,6 +93,13 @@ final class ShopPage implements BeforeEachCallback, AfterEachCallback {
         changeTokens(tokens);
         member.close();
         member = ShopMember.open(shared.vertx(), ScriptedGateways.askingForTokens(ShopMember.SETTINGS, tokenFile()));
+    }
+
+    /** Replaces the member with one on the same port, whose settings this changes. */
+    void restart(UnaryOperator<GatewaySettings> change) throws Exception {
+        int port = URI.create(member.page()).getPort();
+        member.close();
+        member = ShopMember.open(shared.vertx(), change.apply(ShopMember.settings(port)));
     }
 
     /** Rewrites the token file, which the member reads within five seconds. */

@@ -27,6 +27,8 @@ export class Session {
   #listeners = [];
   #asked = null;
   #identity = null;
+  /** The identity on the previous connection. Each acceptance of a token makes a new object. */
+  #formerIdentity = null;
   #error = null;
   /** Why the page has loaded itself anew, or an empty text. */
   #whyReloaded = history.state ?? '';
@@ -144,6 +146,9 @@ export class Session {
   }
 
   #entered(state, error) {
+    if (state !== 'connected') {
+      this.#formerIdentity = this.#identity;
+    }
     this.#error = error;
     this.changedAt = Date.now();
     this.reasons = null;
@@ -158,6 +163,8 @@ export class Session {
     const { identity, welcome } = this.#client;
     if (this.wantsToken && (identity || welcome)) {
       reload(this.#error ? refusal(this.#error) : '');
+    } else if (this.isConnected && identity && identity === this.#formerIdentity) {
+      reload(''); // The member no longer asks for a token.
     } else if (this.#identity && !covers(identity, this.#identity)) {
       reload('The subject or the scopes of your token have changed. Enter it again.');
     } else {
