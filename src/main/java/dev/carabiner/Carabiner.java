@@ -11,6 +11,7 @@ import dev.carabiner.internal.gateway.ObservedOperations;
 import dev.carabiner.internal.gateway.Readiness;
 import dev.carabiner.internal.gateway.TrustedProxies;
 import dev.carabiner.internal.gateway.http.GatewaySecurity;
+import dev.carabiner.internal.gateway.server.ConnectionBound;
 import dev.carabiner.internal.gateway.server.GatewaySettings;
 import dev.carabiner.internal.gateway.server.Gateways;
 import dev.carabiner.internal.gateway.server.InsecureSettingWarnings;
@@ -186,7 +187,7 @@ public final class Carabiner {
                 options.limits().frame(),
                 options.limits().body(),
                 options.limits().headers(),
-                options.limits().connections(),
+                ConnectionBound.of(options.limits().connections()),
                 options.limits().rate(),
                 options.subjectRate(),
                 new GatewaySecurity(

@@ -6,6 +6,7 @@ import dev.carabiner.config.TlsFiles;
 import dev.carabiner.internal.cli.log.ProcessLog;
 import dev.carabiner.internal.cli.terminal.ExitStatus;
 import dev.carabiner.internal.cli.terminal.Terminal;
+import dev.carabiner.internal.gateway.StrictJson;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.security.cert.CertificateNotYetValidException;
@@ -134,6 +135,9 @@ final class NodeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException, IOException {
+        // Vert.x parses the messages of the event bus, and takes its limits from nowhere else.
+        System.getProperties().putIfAbsent("vertx.jackson.defaultMaxTokenCount", "" + StrictJson.MAX_TOKENS);
+        System.getProperties().putIfAbsent("vertx.jackson.defaultReadMaxDocumentLength", "" + (2 << 20));
         CarabinerOptions options;
         try {
             options = CarabinerOptions.load(terminal.environment(), flags());

@@ -90,7 +90,8 @@ final class RequestCommand implements Callable<Integer> {
 
     private Object json() {
         try {
-            return StrictJson.read(message)
+            return StrictJson.ANY
+                    .read(message)
                     .orElseThrow(() -> new ParameterException(spec.commandLine(), "JSON: null (expected: a message)"));
         } catch (StrictJson.Malformed malformed) {
             throw new ParameterException(spec.commandLine(), "JSON: " + malformed.getMessage());

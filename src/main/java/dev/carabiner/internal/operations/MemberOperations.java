@@ -33,6 +33,7 @@ import dev.carabiner.internal.protocol.DrainArgs;
 import dev.carabiner.internal.protocol.EntityArgs;
 import dev.carabiner.internal.protocol.Granted;
 import dev.carabiner.internal.protocol.HistoryArgs;
+import dev.carabiner.internal.protocol.JsonBudget;
 import dev.carabiner.internal.protocol.LeaseArgs;
 import dev.carabiner.internal.protocol.ListArgs;
 import dev.carabiner.internal.protocol.LockArgs;
@@ -92,6 +93,7 @@ public final class MemberOperations implements Operations {
     private final EntityRequests entities;
     private final CounterOperations counters;
     private final RequestPacer pacer;
+    private final JsonBudget queued = JsonBudget.ofHeap();
 
     public MemberOperations(
             Vertx vertx,
@@ -149,18 +151,24 @@ public final class MemberOperations implements Operations {
 
     Future<JsonObject> call(MemberSession session, RequestId request, String op, JsonObject args) {
         CallerPromise<JsonObject> response = CallerPromise.here(vertx);
-
-        return response.completedBy(
-                coordination,
-                () -> pacer.submit(
-                        op,
-                        args,
-                        () -> serve(
-                                session,
-                                request,
-                                op,
-                                () -> authorizeAndDispatch(session, Op.parse(op), args, response.context()),
-                                response)));
+        Runnable dequeued;
+        try {
+            dequeued = queued.take(op, args);
+        } catch (OperationFailure full) {
+            return Future.failedFuture(full);
+        }
+        Supplier<Future<JsonObject>> work = () -> authorizeAndDispatch(session, Op.parse(op), args, response.context());
+        return response.completedBy(coordination, () -> {
+            try {
+                pacer.submit(op, args, () -> {
+                    dequeued.run();
+                    serve(session, request, op, work, response);
+                });
+            } catch (OperationFailure full) {
+                dequeued.run();
+                throw full;
+            }
+        });
     }
 
     private Future<JsonObject> buildOn(Context caller, Supplier<JsonObject> json) {

@@ -24,17 +24,17 @@ class StrictJsonTest {
                 "true"
             })
     void value_isWhatTheToolkitReads(String text) throws Exception {
-        assertThat(StrictJson.read(text)).hasValue(Json.decodeValue(text));
+        assertThat(StrictJson.ANY.read(text)).hasValue(Json.decodeValue(text));
     }
 
     @Test
     void number_beyondALong_isExact() throws Exception {
-        assertThat(StrictJson.read("9223372036854775808")).hasValue(BigInteger.ONE.shiftLeft(63));
+        assertThat(StrictJson.ANY.read("9223372036854775808")).hasValue(BigInteger.ONE.shiftLeft(63));
     }
 
     @Test
     void null_isEmpty() throws Exception {
-        assertThat(StrictJson.read("null")).isEmpty();
+        assertThat(StrictJson.ANY.read("null")).isEmpty();
     }
 
     @ParameterizedTest
@@ -76,7 +76,7 @@ class StrictJsonTest {
                 "\uFEFF{}"
             })
     void text_otherwise_isMalformed(String text) {
-        assertThatThrownBy(() -> StrictJson.read(text)).isInstanceOf(Malformed.class);
+        assertThatThrownBy(() -> StrictJson.ANY.read(text)).isInstanceOf(Malformed.class);
     }
 
     @ParameterizedTest
@@ -90,31 +90,41 @@ class StrictJsonTest {
                     {"ttl":1,}         | not JSON at line 1, column 10 (expected: a JSON object)
                     """)
     void refusal_saysWhatIsWrong(String text, String message) {
-        assertThatThrownBy(() -> StrictJson.read(text)).hasMessage(message);
+        assertThatThrownBy(() -> StrictJson.ANY.read(text)).hasMessage(message);
     }
 
     @Test
     void depth_isBounded() throws Exception {
         int most = StrictJson.MAX_DEPTH;
-        assertThat(StrictJson.read("[".repeat(most) + "]".repeat(most)).orElseThrow())
+        assertThat(StrictJson.ANY.read("[".repeat(most) + "]".repeat(most)).orElseThrow())
                 .isInstanceOf(JsonArray.class);
         for (int depth : new int[] {most + 1, 10_000, 1_000_000}) {
-            assertThatThrownBy(() -> StrictJson.read("[".repeat(depth) + "]".repeat(depth)))
+            assertThatThrownBy(() -> StrictJson.ANY.read("[".repeat(depth) + "]".repeat(depth)))
                     .isInstanceOf(Malformed.class);
-            assertThatThrownBy(() -> StrictJson.read("{\"a\":".repeat(depth) + "1" + "}".repeat(depth)))
+            assertThatThrownBy(() -> StrictJson.ANY.read("{\"a\":".repeat(depth) + "1" + "}".repeat(depth)))
                     .isInstanceOf(Malformed.class);
         }
     }
 
     @Test
+    void tokens_areBounded() {
+        assertThat(StrictJson.ANY.read("[" + "0,".repeat(249_997) + "0]")).isPresent();
+        assertThatThrownBy(() -> StrictJson.ANY.read("[" + "0,".repeat(249_998) + "0]"))
+                .hasMessage("too many values, names and brackets (expected: at most 250000)");
+        assertThatThrownBy(() -> StrictJson.SMALL.read("[" + "{},".repeat(349_000) + "{}]"))
+                .hasMessage("too many values, names and brackets (expected: at most 20000)");
+    }
+
+    @Test
     void digits_areBounded() throws Exception {
-        assertThat(StrictJson.read("9".repeat(400))).isPresent();
-        assertThatThrownBy(() -> StrictJson.read("9".repeat(401))).isInstanceOf(Malformed.class);
-        assertThatThrownBy(() -> StrictJson.read("0." + "9".repeat(1_000_000))).isInstanceOf(Malformed.class);
+        assertThat(StrictJson.ANY.read("9".repeat(400))).isPresent();
+        assertThatThrownBy(() -> StrictJson.ANY.read("9".repeat(401))).isInstanceOf(Malformed.class);
+        assertThatThrownBy(() -> StrictJson.ANY.read("0." + "9".repeat(1_000_000)))
+                .isInstanceOf(Malformed.class);
     }
 
     @Test
     void surrogate_alone_isReadSoThatItsFieldCanBeNamed() throws Exception {
-        assertThat(StrictJson.read("{\"lock\":\"\\ud800\"}")).hasValue(new JsonObject().put("lock", "\ud800"));
+        assertThat(StrictJson.ANY.read("{\"lock\":\"\\ud800\"}")).hasValue(new JsonObject().put("lock", "\ud800"));
     }
 }

@@ -21,7 +21,7 @@ public final class MappingNoise {
                 () -> whole.replaceFirst("(?<=:)[^,{}\\[\\]]+(?=})", Matcher.quoteReplacement(chance.json(2))),
                 () -> chance.json(4));
         try {
-            return SampleMessage.MAPPING.read(StrictJson.read(text).orElse(null)) != null;
+            return SampleMessage.MAPPING.read(StrictJson.ANY.read(text).orElse(null)) != null;
         } catch (StrictJson.Malformed malformed) {
             return false;
         }

@@ -67,7 +67,7 @@ final class PlainJsonTest {
             Optional<JsonObject> read = PlainJson.read(text.toString());
             if (read.isPresent()) {
                 accepted++;
-                assertThat(StrictJson.read(text.toString())).contains(read.get());
+                assertThat(StrictJson.ANY.read(text.toString())).contains(read.get());
                 assertThat(PlainJson.write(read.get())).isEqualTo(text.toString());
             }
         }

@@ -7,6 +7,8 @@ import dev.carabiner.internal.entities.EntityFailures;
 import dev.carabiner.internal.keyed.KeyedMessaging;
 import dev.carabiner.internal.protocol.BadRequests;
 import dev.carabiner.internal.protocol.EntityArgs;
+import dev.carabiner.internal.protocol.JsonBudget;
+import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.vertx.CallerPromise;
 import dev.carabiner.internal.vertx.ContextTimers;
 import dev.carabiner.internal.vertx.Contexts;
@@ -35,10 +37,11 @@ public final class EntityRequests {
     private final KeyedMessaging messaging;
     private final Context context;
     private final HostSurvey survey;
+    private final JsonBudget queued = JsonBudget.ofHeap();
 
     // Owned by that context.
     private final Map<String, Name> names = new HashMap<>();
-    private final RequestShares shares = new RequestShares();
+    private final RequestShares shares = new RequestShares(Runtime.getRuntime().maxMemory() / 16);
 
     /** The entities of one name, while clients send to them. */
     private static final class Name {
@@ -62,8 +65,11 @@ public final class EntityRequests {
 
     /** Returns the result of {@code entity.request}. Never sends a message that may have arrived again. */
     public Future<JsonObject> request(EntityArgs args, String caller) {
-        return CallerPromise.call(
-                vertx, context, () -> send(args, caller, new ClientMessage(caller, args.message()).encode()));
+        Runnable dequeued = queued.take(Op.ENTITY_REQUEST.label(), args.message());
+        return CallerPromise.call(vertx, context, () -> {
+            dequeued.run();
+            return send(args, caller, new ClientMessage(caller, args.message()).encode());
+        });
     }
 
     /** Returns the result of {@code entity.hosts}. */

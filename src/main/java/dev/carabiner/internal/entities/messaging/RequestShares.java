@@ -14,10 +14,16 @@ final class RequestShares {
     private static final int BYTE_LIMIT = 32 << 20;
 
     /** What each request counts for at least, so that there are no more than 10,000. */
-    private static final int LEAST_BYTES = BYTE_LIMIT / 10_000;
+    private final long leastBytes;
 
     private final Map<Party, Long> held = new HashMap<>();
-    private long free = BYTE_LIMIT;
+    private long free;
+
+    /** @param heapBytes the share of the heap that the requests may take, if that is below 32 MiB */
+    RequestShares(long heapBytes) {
+        this.free = Math.min(heapBytes, BYTE_LIMIT);
+        this.leastBytes = free / 10_000;
+    }
 
     /**
      * A group of requests that may hold {@code factor} times the free room. A narrower group has a
@@ -31,7 +37,7 @@ final class RequestShares {
      * @throws OperationFailure {@code too_many}
      */
     Runnable take(String subject, String entity, String key, int bytes) {
-        long cost = Math.max(bytes, LEAST_BYTES);
+        long cost = Math.max(bytes, leastBytes);
         List<Party> parties = List.of(
                 new Party("from this subject to this key", 3, List.of(subject, entity, key)),
                 new Party("from this subject to this type", 5, List.of(subject, entity)),

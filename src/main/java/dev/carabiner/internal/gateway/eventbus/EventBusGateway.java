@@ -12,6 +12,7 @@ import dev.carabiner.internal.gateway.WebSocketOnlyCheck;
 import dev.carabiner.internal.operations.Session;
 import dev.carabiner.internal.protocol.BadRequests;
 import dev.carabiner.internal.protocol.EntityArgs;
+import dev.carabiner.internal.protocol.JsonBudget;
 import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.WholeNumber;
 import dev.carabiner.internal.vertx.CallerPromise;
@@ -20,6 +21,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
+import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 
 /**
@@ -54,6 +56,7 @@ public final class EventBusGateway {
     private final Session session;
     private final Context context;
     private final AwaitedReplies replies = new AwaitedReplies();
+    private final JsonBudget retained = JsonBudget.ofHeap();
     private final MessageConsumer<Object> consumer;
 
     private EventBusGateway(Vertx vertx, ObservedOperations operations, Caller caller) {
@@ -88,8 +91,9 @@ public final class EventBusGateway {
     private void onMessage(Message<Object> message) {
         String op;
         JsonObject args;
+        Runnable dropped;
         try {
-            BusRequest request = BusRequest.parse(message.body());
+            BusRequest request = BusRequest.parse(body(message));
             op = request.op();
             args = request.args();
             WebSocketOnlyCheck.refuse(op, args);
@@ -97,6 +101,7 @@ public final class EventBusGateway {
             long timeout = stated == null ? DEFAULT_TIMEOUT_MILLIS : millis(stated);
             args = withDefaultWait(op, args, timeout);
             refuseOverlongWait(op, args, timeout);
+            dropped = retained.take(op, args); // A message keeps its body until it has its reply.
         } catch (RuntimeException refused) {
             operations.refused(refused);
             fail(message, "a message to " + ADDRESS, refused);
@@ -107,7 +112,19 @@ public final class EventBusGateway {
         Failures.callCatching(session, request, op, args)
                 .onSuccess(result -> message.reply(OwnJson.forEventBus(result)))
                 .onFailure(cause -> fail(message, op, cause))
-                .onComplete(done -> responded.run());
+                .onComplete(done -> {
+                    dropped.run();
+                    responded.run();
+                });
+    }
+
+    /** Vert.x parses the body of a message from another process only now. */
+    private static Object body(Message<Object> message) {
+        try {
+            return message.body();
+        } catch (DecodeException beyond) {
+            throw BadRequests.because("body", "too large or too deep", "JSON within the limits of this member");
+        }
     }
 
     /** A message for an entity must not be delivered after its sender has given up. */

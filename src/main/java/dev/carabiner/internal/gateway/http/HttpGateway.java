@@ -62,7 +62,7 @@ public final class HttpGateway {
     /** Carries out the operation behind an endpoint, and answers the request. */
     void operate(AdmittedRequest request, Map<String, String> names, OperationEndpoint endpoint) {
         Caller caller = request.sender().requireCaller(); // Before reading the body, which may be long.
-        bodies.read(request)
+        bodies.read(request.context())
                 .onSuccess(body -> operate(request, caller, names, endpoint, body))
                 .onFailure(cause -> request.exchange().fail(RequestCharge.refused(request, endpoint.op(), cause)));
     }
@@ -109,7 +109,7 @@ public final class HttpGateway {
         inFlight++;
         Future<JsonObject> outcome =
                 RequestCharge.call(admitted, endpoint.op(), args, () -> carryOut(exchange, request, op, args));
-        UnaryOperator<Throwable> explain = endpoint.explainer(args);
+        UnaryOperator<Throwable> explain = endpoint.explainer(names, exchange.query(), body);
         outcome.onComplete(done -> {
             // BY_SERVER, because the client is still connected: a lease that it was just granted
             // must live on.

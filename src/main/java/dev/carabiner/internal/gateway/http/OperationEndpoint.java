@@ -3,6 +3,7 @@ package dev.carabiner.internal.gateway.http;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.gateway.JsonText;
+import dev.carabiner.internal.gateway.StrictJson;
 import dev.carabiner.internal.gateway.WebSocketOnlyCheck;
 import dev.carabiner.internal.protocol.BadRequests;
 import dev.carabiner.internal.protocol.Op;
@@ -76,13 +77,18 @@ record OperationEndpoint(
         return args;
     }
 
-    /** Returns a function that replaces a failure by the schema's error, if the schema has one. */
-    UnaryOperator<Throwable> explainer(JsonObject args) {
+    /**
+     * Returns a function that replaces a failure by the schema's error, if the schema has one. It
+     * parses the request again, because a wait must not retain the tree of its metadata.
+     */
+    UnaryOperator<Throwable> explainer(Map<String, String> names, Map<String, String> given, Buffer bytes) {
         if (!FREQUENT.contains(op)) {
-            return UnaryOperator.identity(); // Retains no arguments, which may be large.
+            return UnaryOperator.identity();
         }
         return cause -> cause instanceof OperationFailure failure && BEFORE_READING.contains(failure.code())
-                ? schema.findViolation(args).map(Throwable.class::cast).orElse(cause)
+                ? schema.findViolation(arguments(names, given, bytes))
+                        .map(Throwable.class::cast)
+                        .orElse(cause)
                 : cause;
     }
 
@@ -93,7 +99,7 @@ record OperationEndpoint(
         if (body == Body.NONE) {
             throw BadRequests.because("body", bytes.length() + " bytes", "none");
         }
-        return JsonText.body(bytes);
+        return JsonText.body(bytes, op == Op.ENTITY_REQUEST ? StrictJson.ANY : StrictJson.SMALL);
     }
 
     private String argument(String parameter) {

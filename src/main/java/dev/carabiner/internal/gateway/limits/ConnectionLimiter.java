@@ -28,7 +28,7 @@ public final class ConnectionLimiter {
     private static final long FIRST_REQUEST_TIMEOUT_SECONDS = 20;
     private static final long LAST_REQUEST_TIMEOUT_SECONDS = 1;
     /** How many connections beyond the bound get a response. */
-    private static final int REFUSAL_LIMIT = 64;
+    public static final int REFUSAL_LIMIT = 64;
 
     /** How long a closing connection may take to deliver its last responses. */
     private static final long CLOSE_TIMEOUT_SECONDS = 5;

@@ -1,20 +1,27 @@
 package dev.carabiner.internal.gateway.server;
 
 import dev.carabiner.config.TlsIdentity;
+import io.netty.channel.Channel;
+import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslProvider;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.ClientAuth;
-import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
-import io.vertx.core.net.ServerSSLOptions;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.TimeUnit;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
-/** The TLS options of the gateways. */
+/**
+ * The TLS of the gateways. It is not an option of the server, because Vert.x would then show a
+ * connection only after its handshake: peers that never finish one could take all descriptors.
+ */
 final class GatewayTls {
-    private static final long HANDSHAKE_TIMEOUT_SECONDS = 5;
-    private static final Set<String> PROTOCOLS = Set.of("TLSv1.2", "TLSv1.3");
+    private static final long HANDSHAKE_TIMEOUT_MILLIS = 5_000;
 
     /**
      * Only ciphers with forward secrecy, so that a stolen key does not reveal past traffic, and
@@ -31,47 +38,37 @@ final class GatewayTls {
             "TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256",
             "TLS_ECDHE_RSA_WITH_CHACHA20_POLY1305_SHA256");
 
-    private GatewayTls() {}
+    private volatile @Nullable SslContext context;
 
-    static void apply(HttpServerOptions options, TlsIdentity identity) {
-        options.setSsl(true)
-                .setUseAlpn(false) // HTTP/1.1 only, as in clear text.
-                .setKeyCertOptions(own(identity))
-                .setEnabledSecureTransportProtocols(PROTOCOLS)
-                .setSslHandshakeTimeout(HANDSHAKE_TIMEOUT_SECONDS)
-                .setSslHandshakeTimeoutUnit(TimeUnit.SECONDS);
-        CIPHERS.forEach(options::addEnabledCipherSuite);
-        identity.authoritiesPem()
-                .ifPresent(authorities ->
-                        options.setClientAuth(ClientAuth.REQUIRED).setTrustOptions(accepting(authorities)));
+    /** Uses these certificates for new connections. */
+    Future<Void> use(Vertx vertx, TlsIdentity identity) {
+        return vertx.executeBlocking(() -> {
+            context = context(vertx, identity);
+            return null;
+        });
     }
 
-    /** The same options, for a running server. */
-    static ServerSSLOptions options(TlsIdentity identity) {
-        ServerSSLOptions options = new ServerSSLOptions()
-                .setUseAlpn(false)
-                .setKeyCertOptions(own(identity))
-                .setEnabledSecureTransportProtocols(PROTOCOLS)
-                .setSslHandshakeTimeout(HANDSHAKE_TIMEOUT_SECONDS)
-                .setSslHandshakeTimeoutUnit(TimeUnit.SECONDS);
-        for (String cipher : CIPHERS) {
-            options = options.addEnabledCipherSuite(cipher);
-        }
-        if (identity.authoritiesPem().isPresent()) {
-            options = options.setClientAuth(ClientAuth.REQUIRED)
-                    .setTrustOptions(accepting(identity.authoritiesPem().get()));
-        }
-        return options;
+    /** Secures a connection that has read nothing yet. */
+    void secure(Channel channel) {
+        SslHandler tls = Objects.requireNonNull(context, "no certificate").newHandler(channel.alloc());
+        tls.setHandshakeTimeoutMillis(HANDSHAKE_TIMEOUT_MILLIS);
+        channel.pipeline().addFirst("ssl", tls);
     }
 
     // Uses the file contents that were checked: the files themselves may have changed since.
-    private static PemKeyCertOptions own(TlsIdentity identity) {
-        return new PemKeyCertOptions()
+    private static SslContext context(Vertx vertx, TlsIdentity identity) throws Exception {
+        PemKeyCertOptions own = new PemKeyCertOptions()
                 .addKeyValue(Buffer.buffer(identity.keyPem()))
                 .addCertValue(Buffer.buffer(identity.certificatePem()));
-    }
-
-    private static PemTrustOptions accepting(String authorities) {
-        return new PemTrustOptions().addCertValue(Buffer.buffer(authorities));
+        SslContextBuilder builder = SslContextBuilder.forServer(own.getKeyManagerFactory(vertx))
+                .sslProvider(SslProvider.JDK)
+                .protocols("TLSv1.2", "TLSv1.3")
+                .ciphers(CIPHERS);
+        if (identity.authoritiesPem().isPresent()) {
+            PemTrustOptions accepted = new PemTrustOptions()
+                    .addCertValue(Buffer.buffer(identity.authoritiesPem().get()));
+            builder.clientAuth(ClientAuth.REQUIRE).trustManager(accepted.getTrustManagerFactory(vertx));
+        }
+        return builder.build();
     }
 }

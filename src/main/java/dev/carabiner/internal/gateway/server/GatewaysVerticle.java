@@ -15,8 +15,11 @@ import dev.carabiner.internal.gateway.http.Contract;
 import dev.carabiner.internal.gateway.http.GatewaySecurity;
 import dev.carabiner.internal.gateway.http.Health;
 import dev.carabiner.internal.gateway.http.MetricsEndpoint;
+import dev.carabiner.internal.gateway.limits.AcceptLimit;
 import dev.carabiner.internal.gateway.limits.ClientRates;
 import dev.carabiner.internal.gateway.limits.ConnectionLimiter;
+import dev.carabiner.internal.gateway.limits.ReceivedBytes;
+import dev.carabiner.internal.gateway.limits.RequestBudget;
 import dev.carabiner.internal.gateway.limits.ResponseBudget;
 import dev.carabiner.internal.gateway.ws.SocketTimeouts;
 import dev.carabiner.internal.operations.Operations;
@@ -25,6 +28,7 @@ import dev.carabiner.internal.vertx.Channels;
 import dev.carabiner.internal.vertx.Contexts;
 import dev.carabiner.internal.vertx.LoopDelay;
 import dev.carabiner.internal.vertx.VertxTimers;
+import io.netty.channel.ChannelHandlerContext;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
@@ -45,9 +49,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class GatewaysVerticle extends VerticleBase {
     /**
-     * How many bytes the server reads from one connection in one iteration of the event loop.
-     * Vert.x parses all of them before it can pause, and a tiny request then takes twenty times its
-     * size. Its default is 1 MiB.
+     * How many bytes the server reads from one connection at once. Vert.x parses all of them before
+     * it can pause, and a tiny request then takes twenty times its size.
      */
     private static final int READ_LIMIT = 8 << 10;
 
@@ -62,6 +65,9 @@ final class GatewaysVerticle extends VerticleBase {
     private final ClientRates rates;
     private final ResponseBudget budget;
     private final WebGateways web;
+    private final RequestBudget requests =
+            new RequestBudget(Runtime.getRuntime().maxMemory() / 8);
+    private final GatewayTls tls = new GatewayTls();
 
     // Written once, when the verticle starts.
     private volatile OptionalInt actualPort = OptionalInt.empty();
@@ -143,10 +149,15 @@ final class GatewaysVerticle extends VerticleBase {
         if (settings.port().isEmpty()) {
             return Future.succeededFuture(Optional.empty());
         }
-        return Ports.listen(settings, settings.port().getAsInt(), () -> server(routes.filter, routes.router))
+        return settings.guard()
+                .tls()
+                .map(files -> tls.use(vertx, files.identity()))
+                .orElseGet(Future::succeededFuture)
+                .compose(secured ->
+                        Ports.listen(settings, settings.port().getAsInt(), () -> server(routes.filter, routes.router)))
                 .map(server -> {
                     actualPort = OptionalInt.of(server.actualPort());
-                    settings.guard().tls().ifPresent(tls -> watch(tls, server));
+                    settings.guard().tls().ifPresent(this::watch);
                     return Optional.of(server);
                 });
     }
@@ -175,11 +186,11 @@ final class GatewaysVerticle extends VerticleBase {
         return ObservedOperations.behind(gateway, operations, watch.observer());
     }
 
-    private void watch(GatewaySecurity.Tls tls, HttpServer server) {
-        CertificateWatch certificates = new CertificateWatch(
-                vertx, tls.files(), tls.identity(), fresh -> server.updateSSLOptions(GatewayTls.options(fresh)));
+    private void watch(GatewaySecurity.Tls given) {
+        CertificateWatch certificates =
+                new CertificateWatch(vertx, given.files(), given.identity(), fresh -> tls.use(vertx, fresh));
         certificates.tick();
-        vertx.setPeriodic(tls.checkInterval().toMillis(), id -> certificates.tick());
+        vertx.setPeriodic(given.checkInterval().toMillis(), id -> certificates.tick());
     }
 
     private HttpServer server(RequestFilter filter, Router router) {
@@ -189,23 +200,28 @@ final class GatewaysVerticle extends VerticleBase {
                 .setTracingPolicy(TracingPolicy.PROPAGATE)
                 .setMaxInitialLineLength(RequestFilter.REQUEST_LINE_LIMIT)
                 .setMaxHeaderSize(settings.headers())
-                .setReceiveBufferSize(READ_LIMIT)
                 .setMaxWebSocketFrameSize(settings.frame())
                 .setMaxWebSocketMessageSize(settings.frame())
                 .setWebSocketClosingTimeout(2)
                 // A small compressed frame can expand to a very large one.
                 .setPerMessageWebSocketCompressionSupported(false)
                 .setPerFrameWebSocketCompressionSupported(false);
-        settings.guard().tls().ifPresent(tls -> GatewayTls.apply(options, tls.identity()));
         return vertx.createHttpServer(options)
                 .connectionHandler(this::opened)
                 .invalidRequestHandler(filter::refuseUnreadable)
                 .requestHandler(router);
     }
 
+    /** Runs before the connection reads anything. */
     private void opened(HttpConnection connection) {
-        // Vert.x has only one option for both sizes, and a small socket buffer would slow distant clients.
-        Channels.setSocketBuffer(connection, SOCKET_BUFFER_LIMIT);
+        ChannelHandlerContext handler = Channels.of(connection);
+        Channels.limitReads(handler.channel(), READ_LIMIT, SOCKET_BUFFER_LIMIT);
+        AcceptLimit.install(handler.channel(), settings.connections() + 2 * ConnectionLimiter.REFUSAL_LIMIT);
+        ReceivedBytes.install(handler, requests);
+        if (settings.guard().tls().isPresent()) {
+            tls.secure(handler.channel());
+            connection.exceptionHandler(broken -> {}); // Vert.x would log each handshake that fails.
+        }
         limiter.opened(connection, System.nanoTime());
     }
 }

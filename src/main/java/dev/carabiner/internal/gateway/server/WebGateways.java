@@ -112,7 +112,7 @@ final class WebGateways {
 
     private Pair pair(Context context, ConnectionLimiter limiter) {
         Pair pair = new Pair(
-                new HttpGateway(context, http, new BodyReader(context.owner(), settings.body()), requests),
+                new HttpGateway(context, http, new BodyReader(settings.body()), requests),
                 new WebSocketGateway(context, webSocket, limiter, limits, sockets));
         long _ = Contexts.setPeriodic(context, TICK_INTERVAL_MILLIS, id -> {
             long now = System.nanoTime();

@@ -91,7 +91,7 @@ final class BridgeFrames implements Subprotocol {
 
     private static Object packed(String text) throws Unacceptable {
         try {
-            return StrictJson.read(text).orElseThrow(BridgeFrames::notSockJs);
+            return StrictJson.ANY.read(text).orElseThrow(BridgeFrames::notSockJs);
         } catch (StrictJson.Malformed malformed) {
             throw notSockJs();
         }

@@ -33,6 +33,11 @@ final class MessageAssembler {
         }
     }
 
+    /** Returns the bytes of the message that is not whole yet. */
+    int keptBytes() {
+        return parts.length();
+    }
+
     /**
      * Adds a fragment; returns the whole message with the last one. The decoder has already checked
      * the order of fragments.

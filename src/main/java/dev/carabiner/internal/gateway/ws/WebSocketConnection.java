@@ -8,6 +8,7 @@ import dev.carabiner.internal.gateway.AwaitedReplies;
 import dev.carabiner.internal.gateway.Failures;
 import dev.carabiner.internal.gateway.ObservedOperations;
 import dev.carabiner.internal.gateway.limits.ClientRates;
+import dev.carabiner.internal.gateway.limits.ReceivedBytes;
 import dev.carabiner.internal.gateway.limits.RenewalCharges;
 import dev.carabiner.internal.gateway.ws.MessageAssembler.Unacceptable;
 import dev.carabiner.internal.gateway.ws.ReadBackpressure.Reason;
@@ -114,18 +115,18 @@ final class WebSocketConnection {
         this.backpressure = new ReadBackpressure(socket::pause, this::resume);
         this.inFlight = new InFlightLimit(backpressure);
         this.intake = new SocketIntake(subprotocol, principal, limits, backpressure, new IntakeOutlet());
-        this.output = new SocketOutput(
-                socket,
-                channel,
-                limits,
-                backpressure,
-                intake::onRoom,
-                () -> Contexts.emit(context, this, WebSocketConnection::evict));
+        Runnable evict = () -> Contexts.emit(context, this, WebSocketConnection::evict);
+        this.output = new SocketOutput(socket, channel, limits, backpressure, intake::onRoom, evict);
         this.principal = principal;
         this.memberUpdates = new MemberUpdates(times.ping(), principal::welcome, this::sendEvent);
         principal.start((event, data) -> limits.events().pass(context, event, () -> sendEvent(event, data)));
         Channels.joinWrites(channel);
-        socket.frameHandler(this::onFrame);
+        Optional<ReceivedBytes> received = ReceivedBytes.of(channel);
+        received.ifPresent(count -> count.onEviction(evict));
+        socket.frameHandler(frame -> {
+            onFrame(frame);
+            received.ifPresent(count -> count.frameTaken(frame.binaryData().length(), input.keptBytes()));
+        });
         socket.exceptionHandler(this::onException);
         subprotocol.greeting(principal.isAuthenticated()).ifPresent(this::send);
         welcome();
@@ -418,7 +419,7 @@ final class WebSocketConnection {
         }
     }
 
-    /** Frees the memory of a slow reader. Its session ends first, so that it keeps its leases. */
+    /** Frees the memory of a slow reader or sender. Its session ends first, so that it keeps its leases. */
     private void evict() {
         end(Close.BY_SERVER);
         Channels.cut(channel);

@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class RequestSharesTest {
-    private final RequestShares shares = new RequestShares();
+    private final RequestShares shares = new RequestShares(1L << 30);
     private final List<Runnable> taken = new ArrayList<>();
 
     private int flood(IntFunction<Runnable> request) {

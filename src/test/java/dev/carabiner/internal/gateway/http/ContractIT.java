@@ -152,7 +152,7 @@ class ContractIT {
         HttpGateway gateway = new HttpGateway(
                 vertx.getOrCreateContext(),
                 ObservedOperations.behind(Gateway.HTTP, OPERATIONS, GatewayObserver.NONE),
-                new BodyReader(vertx, 1024),
+                new BodyReader(1024),
                 new ConcurrencyLimit("requests", 1));
 
         TreeSet<String> routes = new TreeSet<>(new HttpRoutes(Contract.load(), () -> gateway, health).all());

@@ -274,7 +274,7 @@ class ContractTest {
         OperationEndpoint acquire = endpoint(Op.LOCK_ACQUIRE);
         return catchThrowable(() -> {
             JsonObject args = acquire.arguments(Map.of("lock", "a"), Map.of(), body);
-            throw acquire.explainer(args)
+            throw acquire.explainer(Map.of("lock", "a"), Map.of(), body)
                     .apply(catchThrowable(() -> reader(Op.LOCK_ACQUIRE).accept(args)));
         });
     }
@@ -374,8 +374,8 @@ class ContractTest {
         OperationFailure failure = new OperationFailure(code, "not now");
         OperationEndpoint release = endpoint(Op.LOCK_RELEASE);
 
-        assertThat(release.explainer(needed(Op.LOCK_RELEASE)).apply(failure)).isSameAs(failure);
-        assertThat(release.explainer(needed(Op.LOCK_RELEASE).put("token", 0)).apply(failure))
+        assertThat(release.explainer(Map.of(), Map.of(), needed(Op.LOCK_RELEASE).toBuffer()).apply(failure)).isSameAs(failure);
+        assertThat(release.explainer(Map.of(), Map.of(), needed(Op.LOCK_RELEASE).put("token", 0).toBuffer()).apply(failure))
                 .hasMessageStartingWith("token: 0");
     }
 }

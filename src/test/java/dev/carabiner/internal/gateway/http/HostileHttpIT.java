@@ -15,6 +15,7 @@ import dev.carabiner.internal.gateway.server.TestGatewaySettings;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
+import io.vertx.ext.web.Router;
 import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -161,12 +162,16 @@ class HostileHttpIT {
 
     @Test
     void body_thatTricklesIn_isRefusedAndItsConnectionClosed() throws Exception {
-        BodyReader bodies = new BodyReader(vertx, 1_000, Duration.ofMillis(300));
-        HttpServer server = Await.result(vertx.createHttpServer()
-                .requestHandler(request -> bodies.read(request)
-                        .onSuccess(body -> request.response().end())
-                        .onFailure(new Exchange(request, java.util.Map.of(), ResponseBudget.ofHeap(() -> {}))::fail))
-                .listen(0, "127.0.0.1"));
+        BodyReader bodies = new BodyReader(1_000, Duration.ofMillis(300));
+        Router router = Router.router(vertx);
+        router.route()
+                .handler(
+                        context -> bodies.read(context)
+                                .onSuccess(body -> context.end())
+                                .onFailure(new Exchange(
+                                        context.request(), java.util.Map.of(), ResponseBudget.ofHeap(() -> {}))::fail));
+        HttpServer server =
+                Await.result(vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1"));
         try (RawPeer peer = new RawPeer(server.actualPort())) {
             send(peer, CHECK + "Content-Length: 900\r\n\r\n{");
             Response late = peer.readResponse(false);
@@ -174,6 +179,27 @@ class HostileHttpIT {
             assertThat(late.status()).isEqualTo(400);
             assertThat(late.header("Connection")).isEqualTo("close");
             assertThat(peer.isClosedByPeer()).isTrue();
+        }
+    }
+
+    /** A socket buffer that shrinks under the first bytes would let only 80 kB a second through. */
+    @Test
+    void body_sentBeforeItsConnectionIsAccepted_arrivesAtOnce() throws Exception {
+        int large = Await.result(Gateways.open(
+                        vertx,
+                        operations,
+                        () -> Future.succeededFuture(Readiness.Verdict.READY),
+                        TestGatewaySettings.of("127.0.0.1", 0, 1, 65_536, 2 << 20, 100),
+                        GatewayInstrumentation.NONE))
+                .actualPort();
+        byte[] request = (CHECK + "Content-Length: 2000011\r\n\r\n{\"token\":1}" + " ".repeat(2_000_000))
+                .getBytes(StandardCharsets.US_ASCII);
+        for (int i = 0; i < 20; i++) {
+            try (RawPeer peer = new RawPeer(large)) {
+                peer.send(request);
+
+                assertThat(peer.readResponse(false).status()).isEqualTo(200);
+            }
         }
     }
 

@@ -3,6 +3,8 @@ package dev.carabiner.internal.gateway.server;
 import dev.carabiner.TestJvm;
 import dev.carabiner.cluster.TestDirectories;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -11,8 +13,9 @@ import java.util.regex.Pattern;
  * A member alone in a process of its own, for programs that measure one. It has a heap of 1 GiB,
  * and the flags with which this process itself was started.
  */
-record MemberProcess(Process process, int port) implements AutoCloseable {
-    private static final Pattern READY = Pattern.compile("carabiner ready .* http=http://127\\.0\\.0\\.1:(\\d+) .*");
+record MemberProcess(Process process, int port, String cluster, String address) implements AutoCloseable {
+    private static final Pattern READY =
+            Pattern.compile("carabiner ready .* http=http://127\\.0\\.0\\.1:(\\d+) cluster=(\\S+) .*");
 
     /**
      * Starts a member of the build on this class path, and waits until it is ready.
@@ -20,7 +23,13 @@ record MemberProcess(Process process, int port) implements AutoCloseable {
      * @param flags further ones for its JVM; they can set another heap
      */
     static MemberProcess start(String classPath, String... flags) throws IOException {
-        List<String> command = TestJvm.java(classPath);
+        return start(List.of(), ProcessBuilder.Redirect.DISCARD.file().toPath(), classPath, flags);
+    }
+
+    /** As above, with words before {@code java}, and a file for the log. */
+    static MemberProcess start(List<String> launcher, Path log, String classPath, String... flags) throws IOException {
+        List<String> command = new ArrayList<>(launcher);
+        command.addAll(TestJvm.java(classPath));
         command.add("-Xmx1g");
         command.addAll(List.of(flags));
         command.addAll(List.of(
@@ -35,22 +44,16 @@ record MemberProcess(Process process, int port) implements AutoCloseable {
                 "0",
                 "--mesh-port",
                 "0"));
-        ProcessBuilder builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD);
-        builder.environment()
-                .put(
-                        "CARABINER_CLUSTER_NAME",
-                        "measured-" + ProcessHandle.current().pid() + "-" + System.nanoTime());
+        ProcessBuilder builder = new ProcessBuilder(command).redirectError(log.toFile());
+        String cluster = "measured-" + ProcessHandle.current().pid() + "-" + System.nanoTime();
+        builder.environment().put("CARABINER_CLUSTER_NAME", cluster);
         Process process = builder.start();
-        return new MemberProcess(process, port(process));
-    }
-
-    private static int port(Process member) throws IOException {
         // Not closed here; it closes with the process.
-        var lines = member.inputReader();
+        var lines = process.inputReader();
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
             Matcher ready = READY.matcher(line);
             if (ready.matches()) {
-                return Integer.parseInt(ready.group(1));
+                return new MemberProcess(process, Integer.parseInt(ready.group(1)), cluster, ready.group(2));
             }
         }
         throw new IOException("the member ended before it was ready");

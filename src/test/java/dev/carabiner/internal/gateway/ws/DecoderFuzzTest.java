@@ -10,6 +10,7 @@ import dev.carabiner.internal.gateway.Chance;
 import dev.carabiner.internal.gateway.ClientSide;
 import dev.carabiner.internal.gateway.JsonText;
 import dev.carabiner.internal.gateway.RawTarget;
+import dev.carabiner.internal.gateway.StrictJson;
 import dev.carabiner.internal.gateway.http.GatewaySecurity;
 import dev.carabiner.internal.gateway.http.HostOriginCheck;
 import dev.carabiner.internal.gateway.ws.BridgeFrames.Framing;
@@ -141,7 +142,7 @@ class DecoderFuzzTest {
     private static boolean json(Chance chance) {
         String text = chance.oneIn(20) ? chance.nested() : chance.json(5);
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        JsonObject read = JsonText.body(Buffer.buffer(chance.oneIn(3) ? chance.mangled(bytes) : bytes));
+        JsonObject read = JsonText.body(Buffer.buffer(chance.oneIn(3) ? chance.mangled(bytes) : bytes), StrictJson.ANY);
         // The result has a JSON form that reads back as the same value.
         assertThat(Json.decodeValue(read.encode())).isEqualTo(read);
         return true;

@@ -1,0 +1,151 @@
+package dev.carabiner.internal.gateway.limits;
+
+import dev.carabiner.internal.vertx.Channels;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.handler.codec.http.websocketx.WebSocketFrame;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Estimates the memory of what one connection has sent, and reports it to the {@link RequestBudget}.
+ * It counts in the pipeline of Netty, because Vert.x shows neither half of a header or frame, nor
+ * what it has queued behind a pause. Owned by the event loop of the connection.
+ */
+public final class ReceivedBytes extends ChannelDuplexHandler {
+    /** What a connection may hold outside the budget, so that ordinary ones are never evicted. */
+    private static final int FREE_BYTES = 8 << 10;
+
+    /** Buffers grow by doubling. */
+    private static final int GROWTH = 2;
+
+    private static final int REQUEST_OVERHEAD_BYTES = 1_000;
+    private static final int FIELD_OVERHEAD_BYTES = 60;
+    private static final int FRAME_OVERHEAD_BYTES = 60;
+
+    private final RequestBudget budget;
+    private final Channel channel;
+
+    /** The bytes of each request that has no response yet. */
+    private final Deque<Long> requests = new ArrayDeque<>(1);
+
+    private long decoded;
+    private long undecoded;
+    /** The fragments that a socket keeps until their message is whole. */
+    private long fragments;
+    /** The buffer of the decoder keeps its greatest size, and a WebSocket keeps its handshake. */
+    private long longestHead;
+
+    private @Nullable Runnable eviction;
+
+    private ReceivedBytes(RequestBudget budget, Channel channel) {
+        this.budget = budget;
+        this.channel = channel;
+    }
+
+    /** Begins to count for a connection that has read nothing yet, and has no handler of TLS yet. */
+    public static void install(ChannelHandlerContext vertx, RequestBudget budget) {
+        ReceivedBytes received = new ReceivedBytes(budget, vertx.channel());
+        vertx.pipeline().addBefore(vertx.name(), null, received).addFirst(received.new BeforeDecoder());
+        vertx.channel().closeFuture().addListener(closed -> budget.set(received, 0));
+    }
+
+    /** Returns the count of a connection; empty in the server of an application. */
+    public static Optional<ReceivedBytes> of(Channel channel) {
+        return Optional.ofNullable(channel.pipeline().get(ReceivedBytes.class));
+    }
+
+    /** Sets what frees the memory of this connection at once. Null, the default, resets it. */
+    public void onEviction(@Nullable Runnable action) {
+        eviction = action;
+    }
+
+    /** Notes that a socket has taken a frame, and how many bytes of fragments it keeps now. */
+    public void frameTaken(int payloadBytes, int keptBytes) {
+        decoded -= payloadBytes + FRAME_OVERHEAD_BYTES;
+        fragments = keptBytes;
+        if (keptBytes == 0) {
+            budget.set(this, 0); // A whole message moves the connection to the end of the order.
+        }
+        report();
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        undecoded = 0;
+        if (message instanceof HttpRequest request) {
+            long head = headBytes(request);
+            longestHead = Math.max(longestHead, head);
+            requests.add(0L);
+            addToRequest(REQUEST_OVERHEAD_BYTES + head / GROWTH);
+        }
+        // Vert.x drops the rest of a request that has its response.
+        if (message instanceof HttpContent part && !requests.isEmpty()) {
+            addToRequest(part.content().readableBytes());
+        } else if (message instanceof WebSocketFrame frame) {
+            decoded += frame.content().readableBytes() + FRAME_OVERHEAD_BYTES;
+        }
+        context.fireChannelRead(message);
+    }
+
+    @Override
+    public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
+        boolean isInterim =
+                message instanceof HttpResponse response && response.status().equals(HttpResponseStatus.CONTINUE);
+        if (message instanceof LastHttpContent && !isInterim && !requests.isEmpty()) {
+            decoded -= requests.remove();
+            budget.set(this, 0); // So does a response.
+            report();
+        }
+        var _ = context.write(message, promise);
+    }
+
+    void evict() {
+        if (eviction == null) {
+            Channels.cut(channel);
+        } else {
+            eviction.run();
+        }
+    }
+
+    private static long headBytes(HttpRequest request) {
+        long bytes = request.uri().length();
+        for (var fields = request.headers().iteratorCharSequence(); fields.hasNext(); ) {
+            var field = fields.next();
+            bytes += field.getKey().length() + field.getValue().length() + FIELD_OVERHEAD_BYTES;
+        }
+        return bytes;
+    }
+
+    private void addToRequest(long bytes) {
+        requests.add(requests.removeLast() + bytes);
+        decoded += bytes;
+    }
+
+    private void report() {
+        if (channel.isOpen()) {
+            budget.set(this, GROWTH * (undecoded + decoded + fragments + longestHead) - FREE_BYTES);
+        }
+    }
+
+    private final class BeforeDecoder extends ChannelInboundHandlerAdapter {
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object message) {
+            undecoded += ((ByteBuf) message).readableBytes();
+            context.fireChannelRead(message);
+            report();
+            budget.enforce();
+        }
+    }
+}
