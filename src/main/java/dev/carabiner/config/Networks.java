@@ -1,6 +1,7 @@
 package dev.carabiner.config;
 
 import io.netty.util.NetUtil;
+import java.util.HexFormat;
 
 /** The form of addresses and networks of addresses. */
 final class Networks {
@@ -12,13 +13,18 @@ final class Networks {
     static String network(String text) {
         int slash = text.indexOf('/');
         byte[] address = NetUtil.createByteArrayFromIpAddressString(slash < 0 ? text : text.substring(0, slash));
-        boolean valid = address != null
-                && (slash < 0
-                        || (text.substring(slash + 1).matches("[0-9]{1,3}")
-                                && Integer.parseInt(text.substring(slash + 1)) <= address.length * Byte.SIZE));
+        boolean valid = address != null && (slash < 0 || isPrefix(text.substring(slash + 1), address));
         if (!valid) {
             throw new IllegalArgumentException("network: " + text + " (expected: " + EXPECTED + ")");
         }
         return text;
+    }
+
+    /** The prefix of an IPv4-mapped address covers at least the 96 bits that map it. */
+    private static boolean isPrefix(String text, byte[] address) {
+        int least = HexFormat.of().formatHex(address).startsWith("00000000000000000000ffff") ? 96 : 0;
+        return text.matches("[0-9]{1,3}")
+                && Integer.parseInt(text) >= least
+                && Integer.parseInt(text) <= address.length * Byte.SIZE;
     }
 }

@@ -361,6 +361,7 @@ class CarabinerOptionsTest {
                     http.names            | *       | http.names: * (expected: 1 to 100 entries of a host name
                     http.names            | *.*.b   | http.names: *.*.b (expected: 1 to 100 entries of a host name
                     http.names            | a.      | http.names: a. (expected: 1 to 100 entries of a host name
+                    http.trustedProxies   | ::ffff:10.0.0.0/8 | http.trustedProxies: ::ffff:10.0.0.0/8 (expected: 1 to 100
                     http.origins          | a.org   | http.origins: a.org (expected: 1 to 100 entries of an origin
                     http.origins          | http://a/ | http.origins: http://a/ (expected: 1 to 100 entries of an origin
                     http.origins          | null    | http.origins: null (expected: 1 to 100 entries of an origin

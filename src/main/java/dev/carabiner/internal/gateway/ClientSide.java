@@ -16,7 +16,8 @@ public record ClientSide(Optional<String> address, String shown, boolean secure,
     /** Returns the key under which the client's requests are counted unless it authenticates. */
     public ClientKey key() {
         String text = address.orElse("unknown");
-        byte[] bytes = TrustedProxies.bytes(text);
-        return bytes == null ? new ClientKey(text) : ClientKey.ofAddress(bytes);
+        return IpLiteral.parse(text)
+                .map(ip -> ClientKey.ofAddress(ip.getAddress()))
+                .orElseGet(() -> new ClientKey(text));
     }
 }

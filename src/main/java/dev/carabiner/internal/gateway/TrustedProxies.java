@@ -1,14 +1,14 @@
 package dev.carabiner.internal.gateway;
 
 import dev.carabiner.internal.protocol.BadRequests;
-import io.netty.util.NetUtil;
+import io.netty.handler.ipfilter.IpFilterRuleType;
+import io.netty.handler.ipfilter.IpSubnetFilterRule;
 import io.vertx.core.MultiMap;
+import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.SocketAddress;
 import java.net.InetAddress;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collections;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -42,61 +42,34 @@ public final class TrustedProxies {
             "X-Forwarded-Port",
             "X-Forwarded-Prefix");
 
-    private final List<Network> networks;
-
-    private static final class Network {
-        private final byte[] address;
-        private final int bits;
-
-        private Network(byte[] address, int bits) {
-            this.address = address;
-            this.bits = bits;
-        }
-
-        static Network parse(String text) {
-            int slash = text.indexOf('/');
-            byte[] address = Optional.ofNullable(
-                            NetUtil.createByteArrayFromIpAddressString(slash < 0 ? text : text.substring(0, slash)))
-                    .orElseThrow(() -> new IllegalArgumentException(
-                            "network: " + text + " (expected: an address or a network, such as 10.0.0.0/8)"));
-            return new Network(
-                    address, slash < 0 ? address.length * Byte.SIZE : Integer.parseInt(text.substring(slash + 1)));
-        }
-
-        boolean contains(byte[] other) {
-            if (other.length != address.length) {
-                return false;
-            }
-            int whole = bits / Byte.SIZE;
-            int rest = Byte.SIZE - bits % Byte.SIZE;
-            return Arrays.equals(address, 0, whole, other, 0, whole)
-                    && (bits % Byte.SIZE == 0 || (address[whole] & 0xff) >> rest == (other[whole] & 0xff) >> rest);
-        }
-    }
+    private final List<IpSubnetFilterRule> networks;
 
     /** @param networks addresses and networks in CIDR notation, already checked */
     public TrustedProxies(List<String> networks) {
-        this.networks = networks.stream().map(Network::parse).toList();
+        this.networks = networks.stream().map(TrustedProxies::network).toList();
     }
 
     /** Describes the client of this request. */
     public ClientSide clientOf(HttpServerRequest request) {
         // Not the address of the request: the router of an application may take that from a header.
-        SocketAddress peer = request.connection().remoteAddress();
+        HttpConnection connection = request.connection();
+        return clientOf(connection.remoteAddress(), connection.isSsl(), request.headers());
+    }
+
+    ClientSide clientOf(@Nullable SocketAddress peer, boolean secure, MultiMap headers) {
         String address = peer == null ? null : peer.hostAddress();
-        boolean secure = request.connection().isSsl();
         if (address == null || !isTrusted(address)) {
             return new ClientSide(Optional.ofNullable(address), String.valueOf(peer), secure, Optional.empty(), "");
         }
-        String client = client(address, request);
+        String client = client(address, headers);
         return new ClientSide(
                 Optional.of(client),
-                client.equals(address) ? peer.toString() : client + " through " + peer,
-                last(request, "X-Forwarded-Proto")
+                client.equals(address) ? String.valueOf(peer) : client + " through " + peer,
+                last(headers, "X-Forwarded-Proto")
                         .map("https"::equalsIgnoreCase)
                         .orElse(secure),
-                host(request),
-                last(request, "X-Forwarded-Prefix").map(TrustedProxies::prefix).orElse(""));
+                host(headers),
+                last(headers, "X-Forwarded-Prefix").map(TrustedProxies::prefix).orElse(""));
     }
 
     /**
@@ -112,7 +85,7 @@ public final class TrustedProxies {
         return hops.isEmpty()
                 || !hops.stream()
                         .allMatch(hop -> address(hop)
-                                .map(NetUtil::createInetAddressFromIpAddressString)
+                                .flatMap(IpLiteral::parse)
                                 .filter(InetAddress::isLoopbackAddress)
                                 .isPresent());
     }
@@ -121,11 +94,9 @@ public final class TrustedProxies {
      * Follows the addresses from the nearest proxy outwards. The first one that is no trusted proxy
      * is the client; what stands before it was written by the client.
      */
-    private String client(String peer, HttpServerRequest request) {
-        List<String> hops = values(request.headers(), "X-Forwarded-For");
-        Collections.reverse(hops);
+    private String client(String peer, MultiMap headers) {
         String client = peer;
-        for (String hop : hops) {
+        for (String hop : values(headers, "X-Forwarded-For").reversed()) {
             Optional<String> address = address(hop);
             if (address.isEmpty()) {
                 return client;
@@ -148,13 +119,13 @@ public final class TrustedProxies {
         } else if (colon > 0 && colon == hop.lastIndexOf(':')) {
             bare = hop.substring(0, colon);
         }
-        return bytes(bare) == null ? Optional.empty() : Optional.of(bare);
+        return Optional.of(bare).filter(text -> IpLiteral.parse(text).isPresent());
     }
 
-    private static Optional<String> host(HttpServerRequest request) {
-        return last(request, "X-Forwarded-Host").map(host -> {
+    private static Optional<String> host(MultiMap headers) {
+        return last(headers, "X-Forwarded-Host").map(host -> {
             boolean hasPort = host.indexOf(':', host.indexOf(']') + 1) >= 0;
-            return last(request, "X-Forwarded-Port")
+            return last(headers, "X-Forwarded-Port")
                     .filter(port -> !hasPort && PORT.matcher(port).matches())
                     .map(port -> host + ":" + port)
                     .orElse(host);
@@ -170,33 +141,32 @@ public final class TrustedProxies {
     }
 
     /** The value of the nearest proxy; those before it come from farther away. */
-    private static Optional<String> last(HttpServerRequest request, String header) {
-        List<String> values = values(request.headers(), header);
-        return values.isEmpty() ? Optional.empty() : Optional.of(values.get(values.size() - 1));
+    private static Optional<String> last(MultiMap headers, String header) {
+        List<String> values = values(headers, header);
+        return values.isEmpty() ? Optional.empty() : Optional.of(values.getLast());
     }
 
     private static List<String> values(MultiMap headers, String header) {
-        return new ArrayList<>(headers.getAll(header).stream()
+        return headers.getAll(header).stream()
                 .flatMap(line -> Stream.of(line.split(",", -1)))
                 .map(String::trim)
                 .filter(value -> !value.isEmpty())
-                .toList());
+                .toList();
     }
 
     boolean isTrusted(String address) {
-        if (networks.isEmpty()) {
-            return false;
-        }
-        byte[] bytes = bytes(address);
-        return bytes != null && networks.stream().anyMatch(network -> network.contains(bytes));
+        return IpLiteral.parse(address)
+                .map(ip -> new InetSocketAddress(ip, 0))
+                .filter(socket -> networks.stream().anyMatch(network -> network.matches(socket)))
+                .isPresent();
     }
 
-    /** Parses an IP address; null if it is none. An IPv4-mapped address gives its four bytes. */
-    static byte @Nullable [] bytes(String address) {
-        byte[] bytes = NetUtil.createByteArrayFromIpAddressString(address);
-        boolean mapped = bytes != null
-                && bytes.length == 16
-                && Arrays.equals(bytes, 0, 12, new byte[] {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, -1, -1}, 0, 12);
-        return mapped ? Arrays.copyOfRange(bytes, 12, 16) : bytes;
+    private static IpSubnetFilterRule network(String text) {
+        String[] parts = text.split("/", -1);
+        InetAddress address = IpLiteral.parse(parts[0]).orElseThrow();
+        // The prefix of an IPv4-mapped network counts in 128 bits, but its address has 32.
+        int hostBits = parts.length == 1 ? 0 : (text.contains(":") ? 128 : 32) - Integer.parseInt(parts[1]);
+        return new IpSubnetFilterRule(
+                address, address.getAddress().length * Byte.SIZE - hostBits, IpFilterRuleType.ACCEPT);
     }
 }

@@ -32,6 +32,27 @@ class TrustedProxiesTest {
 
     @ParameterizedTest
     @CsvSource({
+        "0.0.0.0/0, 255.255.255.255, true",
+        "0.0.0.0/0, ::ffff:10.0.0.1, true",
+        "0.0.0.0/0, ::1, false",
+        "0.0.0.0/0, localhost, false",
+        "10.0.0.0/8, ::a00:1, false",
+        "::/0, ffff::1, true",
+        "::/0, 10.0.0.1, false",
+        "::/0, ::ffff:10.0.0.1, false",
+        "fd00::/8, fdff::1, true",
+        "fd00::/8, ffff:ffff:ffff:ffff:ffff:ffff:ffff:ffff, false",
+        "fe80::/10, fe80::1%eth0, true",
+        "::ffff:10.0.0.7, 10.0.0.7, true",
+        "::ffff:10.0.0.0/104, 10.255.0.1, true",
+        "::ffff:10.0.0.0/104, 11.0.0.1, false"
+    })
+    void network_ofEitherFamily_containsOnlyItsOwnAddresses(String network, String address, boolean trusted) {
+        assertThat(new TrustedProxies(List.of(network)).isTrusted(address)).isEqualTo(trusted);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
         "Accept=*/*, false",
         "X-Forwarded-For=198.51.100.7, true",
         "X-Forwarded-For=127.0.0.1, false",
