@@ -1,77 +1,64 @@
 package dev.carabiner.internal.gateway.http;
 
-import dev.carabiner.internal.gateway.Exchange;
-import io.vertx.core.MultiMap;
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
-import java.util.List;
-import java.util.Locale;
+import io.vertx.ext.web.RoutingContext;
+import io.vertx.ext.web.handler.CorsHandler;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
-/** Sets the CORS headers that let pages of configured other origins read responses. */
+/**
+ * Calls a {@link CorsHandler} for the configured origins, and only for them: it would refuse the
+ * gateway's own pages. {@link HostOriginCheck} refuses foreign ones.
+ */
 public final class CrossOrigin {
-    private static final String ALL = "*";
     /** The methods that some path supports. */
     public static final String METHODS = "GET, HEAD, POST, DELETE, OPTIONS";
 
-    private static final String REQUEST_HEADERS = "Authorization, Content-Type, If-None-Match, X-Request-Id";
-    private static final String RESPONSE_HEADERS = "ETag, Retry-After, X-Request-Id";
-    /** How long browsers may cache a preflight: ten minutes, in seconds. */
-    private static final String REMEMBERED = "600";
+    private final GatewaySecurity guard;
+    private final CorsHandler named = handler().allowCredentials(true);
+    private final CorsHandler others = handler();
 
-    private final Set<String> named;
-    private final boolean all;
-
-    /** @param origins in lower case, as browsers write them, or {@code *} */
-    public CrossOrigin(List<String> origins) {
-        this.named = Set.copyOf(origins);
-        this.all = named.contains(ALL);
+    public CrossOrigin(GatewaySecurity guard) {
+        this.guard = guard;
     }
 
-    boolean allows(String origin) {
-        return all || named.contains(origin.toLowerCase(Locale.ROOT));
-    }
-
-    /** Adds the CORS headers, if the request has an origin that is allowed. */
-    public void put(HttpServerRequest request) {
-        if (named.isEmpty()) {
-            return;
-        }
-        MultiMap headers = request.response().headers();
-        if (!all) {
+    /** Adds the CORS headers, and calls the next handler. A preflight is left to {@link #answered}. */
+    public void put(RoutingContext context) {
+        Optional<CorsHandler> handler = handlerFor(context.request());
+        if (handler.isEmpty() && !guard.origins().isEmpty()) {
             // Needed without Origin too: a cache must not give that response to a page.
-            headers.add("Vary", "Origin");
+            context.response().headers().add(HttpHeaders.VARY, HttpHeaders.ORIGIN);
         }
-        String origin = request.getHeader("Origin");
-        if (origin == null || !allows(origin)) {
-            return;
-        }
-        headers.set("Access-Control-Expose-Headers", RESPONSE_HEADERS);
-        if (named.contains(origin.toLowerCase(Locale.ROOT))) {
-            headers.set("Access-Control-Allow-Origin", origin);
-            headers.set("Access-Control-Allow-Credentials", "true");
-        } else {
-            headers.set("Access-Control-Allow-Origin", ALL);
-        }
+        handler.filter(_ -> !isPreflight(context.request()))
+                .ifPresentOrElse(cors -> cors.handle(context), context::next);
     }
 
-    /**
-     * Responds to the request if it is a preflight from an allowed origin, and returns whether it was.
-     * Call {@link #put} first.
-     */
-    public boolean answered(Exchange exchange) {
-        HttpServerRequest request = exchange.request();
-        boolean asks = request.method().equals(HttpMethod.OPTIONS)
-                && request.headers().contains("Origin")
-                && request.headers().contains("Access-Control-Request-Method");
-        if (!asks || !request.response().headers().contains("Access-Control-Allow-Origin")) {
-            return false;
-        }
-        request.response()
-                .putHeader("Access-Control-Allow-Methods", METHODS)
-                .putHeader("Access-Control-Allow-Headers", REQUEST_HEADERS)
-                .putHeader("Access-Control-Max-Age", REMEMBERED);
-        exchange.end(204);
-        return true;
+    /** Responds to the request if it is a preflight from an allowed origin, and returns whether it was. */
+    public boolean answered(RoutingContext context) {
+        Optional<CorsHandler> handler = handlerFor(context.request()).filter(_ -> isPreflight(context.request()));
+        handler.ifPresent(cors -> cors.handle(context));
+        return handler.isPresent();
+    }
+
+    private Optional<CorsHandler> handlerFor(HttpServerRequest request) {
+        return Optional.ofNullable(request.getHeader(HttpHeaders.ORIGIN))
+                .filter(guard::allowsOrigin)
+                .map(origin -> guard.namesOrigin(origin) ? named : others);
+    }
+
+    private static boolean isPreflight(HttpServerRequest request) {
+        return request.method().equals(HttpMethod.OPTIONS)
+                && request.headers().contains(HttpHeaders.ACCESS_CONTROL_REQUEST_METHOD);
+    }
+
+    private static CorsHandler handler() {
+        // Without a pattern, it refuses origins that browsers send: http://my_app, capacitor://localhost.
+        CorsHandler handler = CorsHandler.create().addOriginWithRegex("(?s).*").maxAgeSeconds(600);
+        Stream.of(METHODS.split(", ")).map(HttpMethod::valueOf).forEach(handler::allowedMethod);
+        return handler.allowedHeaders(Set.of("Authorization", "Content-Type", "If-None-Match", "X-Request-Id"))
+                .exposedHeaders(Set.of("ETag", "Retry-After", "X-Request-Id"));
     }
 }

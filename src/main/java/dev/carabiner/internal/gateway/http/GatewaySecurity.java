@@ -5,6 +5,7 @@ import dev.carabiner.config.TlsIdentity;
 import dev.carabiner.internal.gateway.TrustedProxies;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -37,6 +38,14 @@ public record GatewaySecurity(
     public GatewaySecurity {
         names = List.copyOf(names);
         origins = List.copyOf(origins);
+    }
+
+    boolean allowsOrigin(String origin) {
+        return origins.contains("*") || namesOrigin(origin);
+    }
+
+    boolean namesOrigin(String origin) {
+        return !origin.equals("*") && origins.contains(origin.toLowerCase(Locale.ROOT));
     }
 
     /**

@@ -3,11 +3,10 @@ package dev.carabiner.internal.gateway.http;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.gateway.ClientSide;
+import dev.carabiner.internal.gateway.IpLiteral;
 import dev.carabiner.internal.protocol.BadRequests;
-import io.netty.util.NetUtil;
 import io.vertx.core.MultiMap;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -33,8 +32,7 @@ public final class HostOriginCheck {
     private static final Pattern ORIGIN = Pattern.compile("(?<scheme>https?)://(?<authority>.{1,300})");
 
     private final String configured;
-    private final List<String> names;
-    private final CrossOrigin crossOrigin;
+    private final GatewaySecurity guard;
     private final boolean anyAddress;
 
     /**
@@ -43,10 +41,10 @@ public final class HostOriginCheck {
      */
     public HostOriginCheck(String configured, GatewaySecurity guard) {
         this.configured = configured.toLowerCase(Locale.ROOT);
-        this.names = guard.names();
-        this.crossOrigin = new CrossOrigin(guard.origins());
-        this.anyAddress =
-                address(this.configured).map(InetAddress::isAnyLocalAddress).orElse(false);
+        this.guard = guard;
+        this.anyAddress = IpLiteral.parse(this.configured)
+                .map(InetAddress::isAnyLocalAddress)
+                .orElse(false);
     }
 
     /**
@@ -72,7 +70,7 @@ public final class HostOriginCheck {
             throw BadRequests.because("Origin", origins.size() + " headers", "at most one");
         }
         for (String origin : origins) {
-            if (!crossOrigin.allows(origin) && !matches(origin, host, client.secure())) {
+            if (!guard.allowsOrigin(origin) && !matches(origin, host, client.secure())) {
                 throw forbidden(
                         "Origin",
                         origin,
@@ -101,12 +99,12 @@ public final class HostOriginCheck {
         if (host.equals(configured) || host.equals("localhost") || host.endsWith(".localhost")) {
             return true;
         }
-        if (names.stream().anyMatch(name -> isNamed(name, host))) {
+        if (guard.names().stream().anyMatch(name -> isNamed(name, host))) {
             return true;
         }
-        Optional<InetAddress> address = address(host);
+        Optional<InetAddress> address = IpLiteral.parse(host);
         return address.isPresent()
-                && (anyAddress || address.get().isLoopbackAddress() || address.equals(address(configured)));
+                && (anyAddress || address.get().isLoopbackAddress() || address.equals(IpLiteral.parse(configured)));
     }
 
     private static boolean isNamed(String name, String host) {
@@ -130,23 +128,6 @@ public final class HostOriginCheck {
         return from.isPresent()
                 && from.get().name.equals(host.name)
                 && from.get().port.orElse(standard).equals(host.port.orElse(standard));
-    }
-
-    /**
-     * Parses an address literal. Never resolves a name: the attacker controls what it resolves to.
-     */
-    private static Optional<InetAddress> address(String host) {
-        boolean bracketed = host.startsWith("[") && host.endsWith("]");
-        byte[] bytes =
-                NetUtil.createByteArrayFromIpAddressString(bracketed ? host.substring(1, host.length() - 1) : host);
-        if (bytes == null) {
-            return Optional.empty();
-        }
-        try {
-            return Optional.of(InetAddress.getByAddress(bytes));
-        } catch (UnknownHostException impossible) {
-            throw new AssertionError("4 or 16 bytes are an address", impossible);
-        }
     }
 
     private static OperationFailure forbidden(String header, String value, String expected) {

@@ -7,6 +7,7 @@ import dev.carabiner.internal.gateway.AdmittedRequest;
 import dev.carabiner.internal.gateway.ClientSide;
 import dev.carabiner.internal.gateway.Exchange;
 import dev.carabiner.internal.gateway.GatewayObserver;
+import dev.carabiner.internal.gateway.IpLiteral;
 import dev.carabiner.internal.gateway.RawTarget;
 import dev.carabiner.internal.gateway.RequestAuthenticator;
 import dev.carabiner.internal.gateway.Sender;
@@ -22,7 +23,6 @@ import dev.carabiner.internal.gateway.limits.ResponseBudget;
 import dev.carabiner.internal.protocol.BadRequests;
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
-import io.netty.util.NetUtil;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpConnection;
@@ -33,7 +33,6 @@ import io.vertx.core.net.HostAndPort;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
-import java.net.InetAddress;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -86,7 +85,7 @@ final class RequestFilter {
             Optional<ConnectionLimiter> own) {
         this.headerBytes = settings.headers();
         this.guard = authenticator.areOfApplication() ? settings.guard().withNamedOriginsOnly() : settings.guard();
-        this.crossOrigin = new CrossOrigin(guard.origins());
+        this.crossOrigin = new CrossOrigin(guard);
         this.origins = new HostOriginCheck(settings.host(), guard);
         this.rates = rates;
         this.budget = budget;
@@ -97,7 +96,7 @@ final class RequestFilter {
 
     /** Adds the checks to a router. Call this before any route is added. */
     void mount(Router router) {
-        router.route().handler(this::check);
+        router.route().handler(crossOrigin::put).handler(this::check);
         if (own.isPresent()) {
             // The router itself refuses some requests before any handler has seen them, such as
             // those without a Host. Without these handlers it would log a stack trace for each. In
@@ -140,7 +139,7 @@ final class RequestFilter {
             if (!isForPrograms(request, mount, uri)) {
                 origins.check(headers(request), client);
             }
-            if (crossOrigin.answered(exchange(request))) {
+            if (crossOrigin.answered(context)) {
                 return;
             }
             String base = client.prefix() + mount;
@@ -203,7 +202,6 @@ final class RequestFilter {
         HttpServerRequest request = context.request();
         HttpConnection connection = request.connection();
         ResponseHeaders.put(request.response());
-        crossOrigin.put(request);
         Exchange.name(request, ids);
         context.addEndHandler(over -> {
             if (over.succeeded()) {
@@ -276,8 +274,7 @@ final class RequestFilter {
     }
 
     private static boolean isElsewhere(String address) {
-        InetAddress parsed = NetUtil.createInetAddressFromIpAddressString(address);
-        return parsed != null && !parsed.isLoopbackAddress();
+        return IpLiteral.parse(address).filter(ip -> !ip.isLoopbackAddress()).isPresent();
     }
 
     /** The path at which an application has mounted the router, without a slash at the end. */

@@ -52,7 +52,7 @@ class ResponseHeadersIT {
         vertx = unclustered;
         plain = open(List.of());
         named = open(List.of(APP, "http://localhost:3000"));
-        open = open(List.of("*"));
+        open = open(List.of("*", "http://my_app:3000"));
     }
 
     private int open(List<String> origins) throws Exception {
@@ -168,8 +168,7 @@ class ResponseHeadersIT {
 
         assertThat(same.status()).isEqualTo(204);
         assertThat(same.header("Allow")).contains("GET");
-        assertThat(same.headers())
-                .noneMatch(header -> header.startsWith("Access-Control") || header.startsWith("Vary"));
+        assertThat(same.headers()).noneMatch(header -> header.matches("(?i)(Access-Control|Vary).*"));
         assertThat(send(plain, "OPTIONS", "/v1/ring", APP, "GET").status()).isEqualTo(403);
     }
 
@@ -184,7 +183,7 @@ class ResponseHeadersIT {
         assertThat(answer.header("Access-Control-Allow-Methods")).contains("POST", "DELETE");
         assertThat(answer.header("Access-Control-Allow-Headers")).contains("Authorization", "Content-Type");
         assertThat(answer.header("Access-Control-Max-Age")).isEqualTo("600");
-        assertThat(all(answer, "Vary")).containsExactly("Origin");
+        assertThat(all(answer, "Vary")).containsExactly("origin");
         assertGuarded("preflight", answer);
     }
 
@@ -196,14 +195,14 @@ class ResponseHeadersIT {
         assertThat(answer.status()).isEqualTo(status);
         assertThat(answer.header("Access-Control-Allow-Origin")).isEqualTo(APP);
         assertThat(answer.header("Access-Control-Expose-Headers")).contains("Retry-After");
-        assertThat(all(answer, "Vary")).containsExactly("Origin");
+        assertThat(all(answer, "Vary")).containsExactly("origin");
     }
 
     @Test
     void request_ofNoOrigin_variesWhereOriginsAreNamed() throws IOException {
         Response answer = RawPeer.request(named, "GET", "/v1/ring");
 
-        assertThat(answer.header("Vary")).isEqualTo("Origin");
+        assertThat(answer.header("Vary")).isEqualTo("origin");
         assertThat(answer.header("Access-Control-Allow-Origin")).isEmpty();
     }
 
@@ -213,18 +212,51 @@ class ResponseHeadersIT {
         Response answer = send(named, "OPTIONS", "/v1/ring", origin, "GET");
 
         assertThat(answer.status()).isEqualTo(403);
-        assertThat(answer.headers()).noneMatch(header -> header.startsWith("Access-Control"));
-        assertThat(answer.header("Vary")).isEqualTo("Origin");
+        assertThat(answer.headers()).noneMatch(header -> header.matches("(?i)Access-Control.*"));
+        assertThat(answer.header("Vary")).isEqualTo("origin");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"https://anything.example", "null"})
+    @ValueSource(strings = {"https://anything.example", "null", "capacitor://localhost", "http://a_b", "https://", "*"})
     void preflight_whereAllMayCome_isAnsweredWithoutCredentials(String origin) throws IOException {
         Response answer = send(open, "OPTIONS", "/v1/ring", origin, "GET");
 
         assertThat(answer.status()).isEqualTo(204);
-        assertThat(answer.header("Access-Control-Allow-Origin")).isEqualTo("*");
+        assertThat(answer.header("Access-Control-Allow-Origin")).isEqualTo(origin);
         assertThat(answer.header("Access-Control-Allow-Credentials")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"http://my_app:3000, true", "http://my_app:3001, ''", "'', ''", "a\u0085b, ''"})
+    void request_whereAllMayComeAndOneIsNamed_variesAndAllowsOnlyItsCredentials(String origin, String credentials)
+            throws IOException {
+        Response answer = send(open, "GET", "/v1/ring", origin, "");
+
+        assertThat(answer.status()).isEqualTo(200);
+        assertThat(answer.header("Access-Control-Allow-Credentials")).isEqualTo(credentials);
+        assertThat(all(answer, "Vary")).containsExactly("origin");
+    }
+
+    @Test
+    void request_ofTheGatewaysOwnOrigin_needsNoEntry() throws IOException {
+        Response answer = send(named, "GET", "/v1/ring", "http://localhost:" + named, "");
+
+        assertThat(answer.status()).isEqualTo(200);
+        assertThat(answer.headers()).noneMatch(header -> header.matches("(?i)Access-Control.*"));
+    }
+
+    @Test
+    void preflight_ofANamedOriginForAForeignHost_isForbidden() throws IOException {
+        String[] headers = {"Host: evil.example", "Origin: " + APP, "Access-Control-Request-Method: GET"};
+
+        assertThat(RawPeer.request(named, "OPTIONS", "/v1/ring", "", headers).status())
+                .isEqualTo(403);
+    }
+
+    @Test
+    void origin_withAControlCharacter_isABadRequest() throws IOException {
+        assertThat(send(open, "GET", "/v1/ring", "http://a\u0001b", "").status())
+                .isEqualTo(400);
     }
 
     @Test
