@@ -3,8 +3,9 @@
  *
  * <p>May use {@code dev.carabiner}, {@code protocol} and the JSON of Vert.x.
  *
- * <p>Entry class: {@link JsonMapping}. Jackson's databind would do this too, but it is no
- * dependency of Vert.x Core, and needs annotations for sealed interfaces.
+ * <p>Entry class: {@link JsonMapping}. Jackson's databind does not serve: it reads a number as a time,
+ * drops the duplicates of a set, and writes nulls. The guards against that, the check of types and
+ * the translation of errors take as much code as this package.
  *
  * <p>Invariants:
  *

@@ -18,6 +18,9 @@ import java.util.regex.Pattern;
  * this class, so that it needs no Node. Each module follows those that it imports, all in one scope,
  * and only what {@code client.js} exports stays exported.
  *
+ * <p>esbuild does not serve, since the build must run wherever Java does. It is a native program,
+ * and its plugin for Maven needs a second one, Deno, of 45 MB.
+ *
  * <p>This class reads lines, and relies on nested code being indented. At the top level it accepts:
  *
  * <ul>
