@@ -1,8 +1,12 @@
 package dev.carabiner.internal.cli.log;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
 import dev.carabiner.internal.base.log.SystemdJournal;
 import dev.carabiner.internal.base.trace.RequestId;
-import java.time.format.DateTimeFormatter;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.logging.Formatter;
 import java.util.logging.LogRecord;
@@ -16,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * {@code java.util.logging}, which finds it by name.
  */
 public final class JsonLine extends Formatter {
-    private static final DateTimeFormatter TIME = LogLine.TIME;
+    private static final JsonFactory JSON = new JsonFactory();
 
     private volatile @Nullable String member;
 
@@ -29,48 +33,46 @@ public final class JsonLine extends Formatter {
 
     @Override
     public String format(LogRecord entry) {
-        StringBuilder line = new StringBuilder(240).append('{');
-        field(line, "time", TIME.format(entry.getInstant()));
-        field(line, "level", LogText.word(entry.getLevel()));
-        field(line, "logger", entry.getLoggerName());
-        field(line, "message", formatMessage(entry));
-        field(line, "member", member);
-        Object[] parameters = entry.getParameters();
-        Stream.ofNullable(parameters)
-                .flatMap(Arrays::stream)
-                .filter(RequestId.class::isInstance)
-                .findFirst()
-                .ifPresent(request -> field(line, "request", request.toString()));
+        StringWriter object = new StringWriter();
+        try (JsonGenerator json = JSON.createGenerator(object)) {
+            write(json, entry);
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+        // JSON allows some of the unsafe characters, such as those that reverse the reading direction.
+        return SystemdJournal.withPriority(
+                entry.getLevel(), LogText.escaped(object.toString()) + System.lineSeparator());
+    }
+
+    private void write(JsonGenerator json, LogRecord entry) throws IOException {
+        json.writeStartObject();
+        field(json, "time", LogLine.TIME.format(entry.getInstant()));
+        field(json, "level", LogText.word(entry.getLevel()));
+        field(json, "logger", entry.getLoggerName());
+        field(json, "message", formatMessage(entry));
+        field(json, "member", member);
+        field(
+                json,
+                "request",
+                Stream.ofNullable(entry.getParameters())
+                        .flatMap(Arrays::stream)
+                        .filter(RequestId.class::isInstance)
+                        .findFirst()
+                        .orElse(null));
         Throwable thrown = entry.getThrown();
         if (thrown != null) {
-            line.append(",\"throwable\":{");
-            field(line, "type", thrown.getClass().getName());
-            field(line, "message", thrown.getMessage());
-            field(line, "stack", LogText.trace(thrown));
-            line.append('}');
+            json.writeObjectFieldStart("throwable");
+            field(json, "type", thrown.getClass().getName());
+            field(json, "message", thrown.getMessage());
+            field(json, "stack", LogText.trace(thrown));
+            json.writeEndObject();
         }
-        return SystemdJournal.withPriority(
-                entry.getLevel(),
-                line.append('}').append(System.lineSeparator()).toString());
+        json.writeEndObject();
     }
 
-    private static void field(StringBuilder line, String name, @Nullable String value) {
-        if (value == null) {
-            return;
+    private static void field(JsonGenerator json, String name, @Nullable Object value) throws IOException {
+        if (value != null) {
+            json.writeStringField(name, LogText.discreet(value.toString()));
         }
-        if (line.charAt(line.length() - 1) != '{') {
-            line.append(',');
-        }
-        line.append('"').append(name).append("\":\"");
-        text(line, LogText.discreet(value));
-        line.append('"');
-    }
-
-    /**
-     * Escapes quotes and backslashes first, so that a reader gets back each character that is
-     * escaped after them.
-     */
-    private static void text(StringBuilder line, String value) {
-        LogText.escape(line, value.replace("\\", "\\\\").replace("\"", "\\\""));
     }
 }

@@ -45,12 +45,7 @@ public final class LogLine extends Formatter {
     }
 
     private static String oneLine(@Nullable String text) {
-        if (text == null) {
-            return "";
-        }
-        StringBuilder line = new StringBuilder();
-        LogText.escape(line, LogText.discreet(text.strip().replaceAll("\\s*\\R\\s*", " / ")));
-        return line.toString();
+        return text == null ? "" : LogText.escaped(LogText.discreet(text.strip().replaceAll("\\s*\\R\\s*", " / ")));
     }
 
     /**
@@ -58,9 +53,9 @@ public final class LogLine extends Formatter {
      * like a line of the log.
      */
     private static void trace(StringBuilder line, Throwable thrown) {
-        LogText.discreet(LogText.trace(thrown)).lines().forEach(part -> {
-            line.append(System.lineSeparator()).append('\t');
-            LogText.escape(line, part.stripLeading());
-        });
+        LogText.discreet(LogText.trace(thrown))
+                .lines()
+                .forEach(part ->
+                        line.append(System.lineSeparator()).append('\t').append(LogText.escaped(part.stripLeading())));
     }
 }

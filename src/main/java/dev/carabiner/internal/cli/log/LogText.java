@@ -15,6 +15,9 @@ final class LogText {
     private static final Pattern CREDENTIAL =
             Pattern.compile("(?i:bearer|basic)\\s+[A-Za-z0-9._~+/=-]{6,}|eyJ[A-Za-z0-9_-]{4,}\\.[A-Za-z0-9_.-]+");
 
+    /** Characters beyond U+FFFF stay, and a surrogate matches only without its partner. */
+    private static final Pattern UNSAFE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}\\p{Cs}&&[\\x00-\\uffff]]");
+
     private LogText() {}
 
     /** Returns the text with credentials replaced. */
@@ -22,30 +25,10 @@ final class LogText {
         return CREDENTIAL.matcher(text).replaceAll("[credential]");
     }
 
-    static boolean isUnsafe(char character) {
-        return switch (Character.getType(character)) {
-            case Character.CONTROL,
-                    Character.FORMAT,
-                    Character.LINE_SEPARATOR,
-                    Character.PARAGRAPH_SEPARATOR,
-                    Character.SURROGATE -> true;
-            default -> false;
-        };
-    }
-
-    /** Appends text, with each unsafe character written in the form {@code \}{@code u001b}. */
-    static void escape(StringBuilder out, String text) {
-        for (int i = 0; i < text.length(); i++) {
-            char character = text.charAt(i);
-            boolean pair = i + 1 < text.length() && Character.isSurrogatePair(character, text.charAt(i + 1));
-            if (pair) {
-                out.append(character).append(text.charAt(++i));
-            } else if (isUnsafe(character)) {
-                out.append(String.format("\\u%04x", (int) character));
-            } else {
-                out.append(character);
-            }
-        }
+    /** Returns the text with each unsafe character written in the form {@code \}{@code u001b}. */
+    static String escaped(String text) {
+        return UNSAFE.matcher(text)
+                .replaceAll(found -> "\\\\u%04x".formatted((int) found.group().charAt(0)));
     }
 
     static String word(Level level) {
