@@ -231,6 +231,7 @@ final class Seeds {
                     if (outcome.succeeded() && isConnected(state)) {
                         state.backoff.reset();
                         state.allConnected = true;
+                        state.reported = false;
                         state.nextNanos = nowNanos + RECHECK_INTERVAL_NANOS;
                     } else {
                         // Two members whose connections crossed need different delays, or their

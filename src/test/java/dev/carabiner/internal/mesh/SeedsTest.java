@@ -63,7 +63,7 @@ final class SeedsTest {
     }
 
     @Test
-    void look_aListedMemberHasGone_warnsOnlyIfItStaysAway() {
+    void look_aListedMemberHasGone_warnsEachTimeThatItStaysAway() {
         Seeds seeds = seeds(
                 false,
                 () -> connected.contains("b")
@@ -79,6 +79,14 @@ final class SeedsTest {
             assertThat(warnings.with("no member at")).isEmpty();
             seeds.tick(Duration.ofSeconds(135).toNanos());
             assertThat(warnings.with("no member at")).hasSize(1);
+
+            connected.add("b");
+            seeds.tick(Duration.ofSeconds(140).toNanos());
+            connected.clear();
+            seeds.tick(Duration.ofSeconds(200).toNanos());
+            seeds.tick(Duration.ofSeconds(235).toNanos());
+            seeds.tick(Duration.ofSeconds(270).toNanos());
+            assertThat(warnings.with("no member at")).hasSize(2);
         }
     }
 
