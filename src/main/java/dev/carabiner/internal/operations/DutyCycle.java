@@ -37,7 +37,10 @@ final class DutyCycle {
         free = after.future();
         return before.compose(now -> {
             long beganNanos = ticker.nanoTime();
-            return step.get().andThen(outcome -> pause(ticker.nanoTime() - beganNanos, after));
+            // Through compose, a step that throws fails, and has its pause too.
+            return Future.succeededFuture()
+                    .compose(begun -> step.get())
+                    .andThen(outcome -> pause(ticker.nanoTime() - beganNanos, after));
         });
     }
 
