@@ -51,7 +51,7 @@ public final class OperationCodec {
                 out.tag(REQUESTED).tag(requested.voter()).number(requested.call());
                 write(out, requested.operation());
             }
-            default -> out.tag(NO_OP);
+            case Operation.NoOp _ -> out.tag(NO_OP);
         }
     }
 
