@@ -7,8 +7,8 @@ import java.time.Duration;
  *
  * @param partitions the number of partitions, 1 to 4096; the same on all hosts. A key's fencing
  *     tokens rise only for as long as this number and the name stay the same
- * @param ttl the time to live of the partitions' leases. After a host crashes, its keys are not
- *     served for about this long
+ * @param ttl the time to live of the partitions' leases, 1 ms to 720 h. After a host crashes, its
+ *     keys are not served for about this long
  * @param idleTime an instance is closed after this time without a message
  * @param maxInstances the maximum number of instances on this member, at least 1. Beyond it, the
  *     instance that has been idle for longest is closed. Entities that wait for other entities
@@ -19,13 +19,15 @@ import java.time.Duration;
 public record EntityOptions(int partitions, Duration ttl, Duration idleTime, int maxInstances, int maxWaiting) {
     private static final int PARTITION_LIMIT = 4_096;
     private static final int WAITING_LIMIT = 100_000;
+    private static final Duration TTL_LIMIT = Duration.ofHours(720); // The highest locks.ttl.max.
     private static final EntityOptions DEFAULTS =
             new EntityOptions(128, LockOptions.FOR_PARTITIONS.ttl(), Duration.ofMinutes(2), 100_000, WAITING_LIMIT);
 
     public EntityOptions {
         LockOptions.require(
                 partitions >= 1 && partitions <= PARTITION_LIMIT, "partitions", partitions, "1 to " + PARTITION_LIMIT);
-        LockOptions.require(ttl.compareTo(Duration.ofMillis(1)) >= 0, "ttl", ttl, "at least 1 ms");
+        LockOptions.require(
+                ttl.compareTo(Duration.ofMillis(1)) >= 0 && ttl.compareTo(TTL_LIMIT) <= 0, "ttl", ttl, "1 ms to 720 h");
         LockOptions.require(idleTime.compareTo(Duration.ofMillis(1)) >= 0, "idleTime", idleTime, "at least 1 ms");
         LockOptions.require(maxInstances >= 1, "maxInstances", maxInstances, "at least 1");
         LockOptions.require(

@@ -9,6 +9,7 @@ import dev.carabiner.Entities;
 import dev.carabiner.Entity;
 import dev.carabiner.EntityOptions;
 import dev.carabiner.KeyedException;
+import dev.carabiner.KeyedRegistration;
 import dev.carabiner.LockOperator;
 import dev.carabiner.SharedMembers;
 import dev.carabiner.ThreeMembers;
@@ -19,6 +20,7 @@ import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.Message;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -115,6 +117,26 @@ final class EntitiesIT {
         }
         assertThatThrownBy(() -> host(0, ONE, entity)).isInstanceOf(IllegalStateException.class);
         assertThatThrownBy(() -> ONE.withPartitions(0)).hasMessage("partitions: 0 (expected: 1 to 4096)");
+    }
+
+    @Test
+    void options_withAnEndlessTtl_areRefused() {
+        assertThatThrownBy(() -> ONE.withTtl(ChronoUnit.FOREVER.getDuration()))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageMatching("ttl: .+ \\(expected: 1 ms to 720 h\\)");
+    }
+
+    @Test
+    void host_afterAnAttemptThatFailedHalfway_serves() {
+        Entity entity = message -> Future.succeededFuture("served");
+        KeyedRegistration obstacle =
+                cluster.member(0).keyed().consumer("carabiner.entities.levels/" + name, message -> {});
+        assertThatThrownBy(() -> host(0, ONE, entity)).hasMessageContaining("has a consumer");
+        await(obstacle.unregister());
+
+        host(0, ONE, entity);
+
+        assertThat(await(sender.request("key", 1)).body()).isEqualTo("served");
     }
 
     @Test

@@ -141,14 +141,19 @@ public final class EntityMessaging implements Entities {
         Deque<Runnable> frees = new ArrayDeque<>();
         BiConsumer<String, EntityInbox.Reader> listen = (at, reader) ->
                 frees.push(member.listen(at, new EntityInbox(member, at, context, host, reader)::offer));
-        listen.accept(address, ofMembers);
-        ofClients.ifPresent(reader -> listen.accept(EntityAddresses.forClients(name), reader));
-        frees.push(member.listen(EntityAddresses.forLevels(name), levels::respond));
-
-        frees.push(messaging.everySecond(host::reportIfBlocked));
         Runnable freeAddress = () -> frees.forEach(Runnable::run);
-        // Join on the host's context: a thread outside Vert.x may get another one at each call.
-        Hosting begun = new Hosting(context, host, Contexts.call(context, () -> join.apply(host)), freeAddress);
+        Hosting begun;
+        try {
+            listen.accept(address, ofMembers);
+            ofClients.ifPresent(reader -> listen.accept(EntityAddresses.forClients(name), reader));
+            frees.push(member.listen(EntityAddresses.forLevels(name), levels::respond));
+            frees.push(messaging.everySecond(host::reportIfBlocked));
+            // Join on the host's context: a thread outside Vert.x may get another one at each call.
+            begun = new Hosting(context, host, Contexts.call(context, () -> join.apply(host)), freeAddress);
+        } catch (RuntimeException refused) {
+            freeAddress.run();
+            throw refused;
+        }
         hosting = Optional.of(begun);
         Contexts.onUndeploy(context, begun);
         var _ = ready();
