@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.carabiner.cluster.TestCluster;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -67,6 +69,21 @@ public record HttpMember(String url) {
         return send(request("/v1/locks/" + lock + "/" + operation)
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(args.encode())));
+    }
+
+    /** Breaks a lock, and returns the result or error. */
+    public JsonObject breakLock(String lock, String reason) {
+        return send(request("/v1/locks/" + lock + "?reason=" + URLEncoder.encode(reason, StandardCharsets.UTF_8))
+                .DELETE());
+    }
+
+    /** Returns the result or error of {@code cluster.health}. */
+    public JsonObject health() {
+        return send(request("/v1/cluster/health"));
+    }
+
+    public boolean isLive() {
+        return "UP".equals(send(request("/health/live")).getString("status"));
     }
 
     /** Repeats a request for as long as the member says to try again. */

@@ -30,7 +30,8 @@ public final class TestJvm {
         List<String> words = new ArrayList<>();
         words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         words.addAll(ownFlags("--add-"));
-        words.add("--enable-native-access=ALL-UNNAMED"); // As in the manifest of the jar.
+        // As in the manifest of the jar.
+        words.addAll(List.of("--enable-native-access=ALL-UNNAMED", "--add-opens=java.base/java.io=ALL-UNNAMED"));
         words.addAll(tuning());
         return words;
     }

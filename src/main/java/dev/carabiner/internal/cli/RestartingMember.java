@@ -122,10 +122,13 @@ final class RestartingMember {
             return Optional.of(anew(member, end.join())); // A member that fails to join is already closed.
         }
         ProcessLog.started();
-        terminal.out()
-                .println("carabiner ready name=" + ready.name() + " http=" + ready.http() + " cluster="
-                        + ready.clusterAddress() + " members=" + ready.members().size());
-        terminal.out().flush();
+        String line = "carabiner ready name=" + ready.name() + " http=" + ready.http() + " cluster="
+                + ready.clusterAddress() + " members=" + ready.members().size();
+        // A stalled standard output must not keep this thread from ending or restarting the member.
+        Thread.ofPlatform()
+                .name("carabiner-ready")
+                .daemon()
+                .start(() -> terminal.out().println(line));
         if (drained(ready)) {
             if (!signalled) {
                 terminal.complain("drained: this member has left the cluster");

@@ -6,15 +6,19 @@ import static dev.carabiner.cluster.TestCluster.freePorts;
 import static dev.carabiner.internal.cli.TerminalShell.CTRL_C;
 import static dev.carabiner.internal.cli.TerminalShell.CTRL_S;
 import static dev.carabiner.internal.cli.TerminalShell.CTRL_Z;
+import static dev.carabiner.internal.cli.TerminalShell.FILL;
+import static dev.carabiner.internal.cli.TerminalShell.FULL_PIPE;
 import static dev.carabiner.internal.cli.TerminalShell.hasEnded;
 import static dev.carabiner.internal.cli.TerminalShell.waitsToWrite;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.HttpMember;
 import dev.carabiner.Lease;
 import dev.carabiner.LockOperator;
 import dev.carabiner.LockOptions;
 import dev.carabiner.TestJvm;
 import dev.carabiner.ThreeMembers;
+import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -26,11 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** No process of a job runs without the lock of {@code carabiner lock}. Each test types into a real terminal. */
 class LockJobIT {
-    /** Opens descriptor 7 on a pipe that nothing reads. */
-    private static final String PIPE = "mkfifo pipe; exec 7<> pipe; ";
-
-    private static final String FILL = "dd if=/dev/zero of=pipe bs=1 oflag=nonblock 2> /dev/null; ";
-    private static final String FULL_PIPE = PIPE + FILL;
     private static final String SLEEPER = "echo $PPID > lock; echo $$ > pid; exec sleep 600";
 
     private static ThreeMembers members;
@@ -98,14 +97,25 @@ class LockJobIT {
     }
 
     @Test
-    void term_withAFullPipeForTheLog_endsAMember() throws Exception {
-        shell.enter(PIPE + "CARABINER_CLUSTER_NAME=mute-$$ carabiner node --port 0 --cluster-port 0 --mesh-port "
-                + freePorts(1).remove()
-                + " > ready 2>&7 &");
-        assertThat(shell.awaitFile("ready")).startsWith("carabiner ready ");
+    void member_withAFullPipeForTheLog_serves_countsDroppedLines_andEndsOnTerm() throws Exception {
+        shell.enter(FULL_PIPE + "CARABINER_CLUSTER_NAME=mute-$$ carabiner node --log-format json --port 0"
+                + " --cluster-port 0 --mesh-port " + freePorts(1).remove() + " > ready 2>&7 & member=$!");
+        HttpMember member = new HttpMember(shell.awaitFile("ready").replaceAll(".* http=(\\S+) .*", "$1"));
 
-        shell.enter(FILL + "kill $!; wait $!; echo $? > status");
+        var _ = member.acquire("orders", "first");
+        assertThat(member.breakLock("orders", "stuck").getJsonArray("broken")).hasSize(1);
+        // Each audit line has over 1.5 kB, so these overflow the queue.
+        for (int line = 0; line < 800; line++) {
+            var _ = member.breakLock("x".repeat(500), "\"".repeat(250));
+        }
+        var _ = member.acquire("orders", "second");
+        assertThat(member.isLive()).isTrue();
 
+        shell.enter("grep -a -m 1 'lines dropped' <&7 > dropped");
+        assertThat(new JsonObject(shell.awaitFile("dropped")).getString("message"))
+                .matches("standard error was stalled; lines dropped: [1-9]\\d*");
+
+        shell.enter(FILL + "kill $member; wait $member; echo $? > status");
         shell.assertStatus(0);
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.carabiner.ChildProcess;
+import dev.carabiner.Platform;
 import dev.carabiner.TestJvm;
 import java.io.IOException;
 import java.net.BindException;
@@ -17,6 +18,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -63,10 +65,14 @@ class NodeCommandIT {
     }
 
     @Test
-    void node_drainedThroughAnother_leavesAndExitsWithZero() throws Exception {
+    void node_drainedWhileItsOutputIsStalled_leavesAndExitsWithZero() throws Exception {
+        Platform.assumeLinux("a pipe that is open at both ends, and /proc");
         try (ChildProcess first = node("--name", "first");
-                ChildProcess second = nodeAfter(first, "members=1", "--name", "second")) {
-            second.awaitStart(START_TIMEOUT);
+                ChildProcess second = stalledNodeAfter(first, "second")) {
+            awaitUntil(
+                    "its ready line",
+                    START_TIMEOUT,
+                    () -> TerminalShell.waitsToWrite(second.process().toHandle()));
             String http = first.readyField("http");
 
             String drain = http + "/v1/members/second/drain";
@@ -84,6 +90,13 @@ class NodeCommandIT {
             assertThat(second.awaitExit(STOP_TIMEOUT)).isZero();
             assertThat(second.err()).anyMatch(line -> line.startsWith("carabiner: drained"));
         }
+    }
+
+    private ChildProcess stalledNodeAfter(ChildProcess first, String name) throws InterruptedException {
+        first.awaitStart(START_TIMEOUT);
+        String script = "cd \"$0\"; " + TerminalShell.FULL_PIPE + "exec \"$@\" >&7";
+        List<String> launcher = List.of("sh", "-c", script, directory.toString());
+        return ChildProcess.startUnder(launcher, directory, environment, "node", "--name", name);
     }
 
     @Test

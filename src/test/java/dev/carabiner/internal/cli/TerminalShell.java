@@ -26,6 +26,12 @@ final class TerminalShell implements AutoCloseable {
     static final String CTRL_S = "\023";
     static final String CTRL_Z = "\032";
 
+    /** Fills the pipe of {@link #FULL_PIPE} again. */
+    static final String FILL = "dd if=/dev/zero of=pipe bs=1 oflag=nonblock 2> /dev/null; ";
+
+    /** Opens descriptor 7 on a full pipe that nothing reads. */
+    static final String FULL_PIPE = "mkfifo pipe; exec 7<> pipe; " + FILL;
+
     private static final int QUIT = 3;
     private static final int TERM = 15;
 

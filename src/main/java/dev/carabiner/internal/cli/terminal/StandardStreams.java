@@ -4,11 +4,13 @@ import java.io.File;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
+import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.RandomAccessFile;
 import java.lang.ProcessBuilder.Redirect;
+import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -127,7 +129,23 @@ public final class StandardStreams {
         } else {
             QueuedOutput queue = QueuedOutput.to(new FileOutputStream(FileDescriptor.err), StandardStreams::dropped);
             errors = Optional.of(queue);
+            divert(System.err, queue);
             System.setErr(new PrintStream(queue, true, System.err.charset()));
+        }
+    }
+
+    /**
+     * The JDK prints its own warnings, such as that of Hazelcast's use of {@code Unsafe}, to the
+     * first {@link System#err}, whatever is set later. It has no API to change that.
+     */
+    private static void divert(PrintStream first, OutputStream queue) {
+        try {
+            Field target = FilterOutputStream.class.getDeclaredField("out");
+            if (target.trySetAccessible()) { // The manifest of the jar opens java.io.
+                target.set(first, queue);
+            }
+        } catch (ReflectiveOperationException impossible) {
+            throw new LinkageError("FilterOutputStream.out is part of Java's API", impossible);
         }
     }
 
