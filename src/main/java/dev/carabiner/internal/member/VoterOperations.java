@@ -43,6 +43,11 @@ record VoterOperations(
     }
 
     @Override
+    public Optional<String> diskFailure() {
+        return cluster.raftStatus().diskFailure();
+    }
+
+    @Override
     public Duration requireQuorumContact() {
         return health.get().requireQuorumContact();
     }

@@ -8,18 +8,23 @@ import dev.carabiner.internal.protocol.LockFailures;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
+import java.util.Optional;
 
 /** The operations on the group of voters. They work without a quorum. */
 public interface ClusterOperations {
     /** Whether the quorum is lost, so that no register can be read or written. */
     boolean isQuorumLost();
 
-    /** Prefixes an {@code unavailable} with "no quorum" if that is its real cause. */
+    /** Returns why this member cannot write its journal, in a sentence that any caller may read. */
+    Optional<String> diskFailure();
+
+    /** Prefixes an {@code unavailable} with "no quorum" if that is its real cause, and names a failed disk. */
     default Throwable explain(Throwable cause) {
         return cause instanceof OperationFailure failure && failure.code() == ErrorCode.UNAVAILABLE && isQuorumLost()
                 ? new OperationFailure(
                         failure.code(),
-                        "no quorum: " + failure.getMessage(),
+                        "no quorum: " + failure.getMessage()
+                                + diskFailure().map(why -> ". " + why).orElse(""),
                         failure.details().copy().put(LockFailures.NO_QUORUM, true))
                 : cause;
     }

@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param group the group of registers; empty before it has formed
  * @param survivors the voters that wait for {@code --begin-anew}, first the one to name; empty in any
  *     other state
+ * @param diskFailure why this member cannot write its journal, in a sentence without a path
  */
 public record RaftStatus(
         State state,
@@ -24,7 +25,8 @@ public record RaftStatus(
         int survives,
         String explanation,
         Optional<Group> group,
-        List<Survivor> survivors) {
+        List<Survivor> survivors,
+        Optional<String> diskFailure) {
     /** Ordered from good to bad, except {@code forming}. */
     public enum State {
         /** The members have not found each other yet; nothing can be read or written. */

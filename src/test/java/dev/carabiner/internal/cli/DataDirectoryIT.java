@@ -9,6 +9,7 @@ import dev.carabiner.Platform;
 import dev.carabiner.StandingLease;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.internal.consensus.journal.JournalFile;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -217,11 +218,16 @@ final class DataDirectoryIT {
             assertThat(Files.readAllBytes(disk.resolve(JournalFile.NAME))).startsWith(before);
 
             TestCluster.awaitUntil(
-                    "a status that names the disk",
-                    () -> member.raft()
-                            .getString("state")
-                            .startsWith("lost: nothing is granted, renewed or released. The journal in " + directory
-                                    + " cannot be written: No space left"));
+                    "a lost quorum", () -> member.raft().getString("state").startsWith("lost: "));
+            String cause = ". The journal of this member cannot be written: No space left on device";
+            for (JsonObject refusal : List.of(member.post("late", "acquire", "late"), member.health())) {
+                assertThat(errorCode(refusal)).isEqualTo("unavailable");
+                assertThat(refusal.getJsonObject("error").getString("message"))
+                        .startsWith("no quorum: ")
+                        .endsWith(cause);
+            }
+            assertThat(member.raft().getString("state"))
+                    .startsWith("lost: nothing is granted, renewed or released" + cause);
             Files.delete(filler);
             node.process().awaitError("data.dir: " + directory + " works again", SingleNode.TIMEOUT);
 

@@ -21,8 +21,8 @@ final class MemberHealthTest {
     private State state = State.WHOLE;
     private Optional<RaftStatus.Group> group = Optional.empty();
     private boolean leaving;
-    private final MemberHealth health =
-            new MemberHealth("m1", () -> new RaftStatus(state, 1, 3, 0, "", group, List.of()), ring, time);
+    private final MemberHealth health = new MemberHealth(
+            "m1", () -> new RaftStatus(state, 1, 3, 0, "", group, List.of(), Optional.empty()), ring, time);
 
     private void joinRingOf(String... owners) {
         ring.show(ManualRing.viewOf(1, List.of(owners), List.of()));

@@ -73,6 +73,11 @@ public final class SimOperations implements ClusterOperations {
     }
 
     @Override
+    public Optional<String> diskFailure() {
+        return consensus.raftStatus().diskFailure();
+    }
+
+    @Override
     public Duration requireQuorumContact() {
         return health.requireQuorumContact();
     }

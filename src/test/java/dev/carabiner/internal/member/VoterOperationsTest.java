@@ -25,7 +25,8 @@ final class VoterOperationsTest {
                 List.of(),
                 Map.of(),
                 Optional.of("id-a"));
-        RaftStatus status = new RaftStatus(RaftStatus.State.WHOLE, 3, 3, 1, "", Optional.of(group), List.of());
+        RaftStatus status =
+                new RaftStatus(RaftStatus.State.WHOLE, 3, 3, 1, "", Optional.of(group), List.of(), Optional.empty());
 
         assertThat(ids.stream().map(VoterOperations.names(status, Optional.empty())))
                 .containsExactly("shop-1", "shop-2", "shop-0");

@@ -3,10 +3,13 @@ package dev.carabiner.internal.consensus.host;
 import dev.carabiner.internal.base.timing.LogRate;
 import dev.carabiner.internal.consensus.journal.JournalListener;
 import dev.carabiner.internal.ports.JournalStats;
+import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
@@ -55,7 +58,7 @@ final class JournalMonitor implements JournalListener {
     public void failed(Throwable cause) {
         failures.incrementAndGet();
         boolean first = failure.isEmpty();
-        failure = Optional.of("The journal in " + directory + " cannot be written: " + DataDirectory.describe(cause));
+        failure = Optional.of("The journal of this member cannot be written: " + withoutPath(cause));
         if (first) {
             LOG.log(
                     Level.ERROR,
@@ -64,6 +67,15 @@ final class JournalMonitor implements JournalListener {
                     directory,
                     DataDirectory.describe(cause));
         }
+    }
+
+    private static String withoutPath(Throwable cause) {
+        String reason = switch (cause) {
+            case FileSystemException ofFile -> ofFile.getReason();
+            case IOException ofDisk -> ofDisk.getMessage();
+            default -> null;
+        };
+        return Objects.requireNonNullElse(reason, cause.getClass().getSimpleName());
     }
 
     @Override
@@ -81,7 +93,7 @@ final class JournalMonitor implements JournalListener {
                 failure.isPresent());
     }
 
-    /** Returns why the journal cannot be written now. */
+    /** Returns why the journal cannot be written now. Any caller may read this, so it names no path. */
     Optional<String> failure() {
         return failure;
     }

@@ -80,7 +80,8 @@ final class RaftReport {
                 0,
                 loss.orElseGet(() -> forming(status, plan, joinList)),
                 Optional.empty(),
-                survivors);
+                survivors,
+                Optional.empty());
     }
 
     /** Returns the status of a member that cannot write its journal. */
@@ -95,7 +96,8 @@ final class RaftReport {
                 plain.survives(),
                 (alone ? "nothing is granted, renewed or released" : plain.explanation()) + ". " + disk,
                 plain.group(),
-                plain.survivors());
+                plain.survivors(),
+                Optional.of(failure));
     }
 
     private List<String> addresses(Stream<String> voters) {
@@ -162,7 +164,8 @@ final class RaftReport {
                                 .collect(Collectors.toMap(
                                         each -> names.apply(each.getKey()), Map.Entry::getValue, Math::max)),
                         status.leader().map(this::id))),
-                survivors);
+                survivors,
+                Optional.empty());
     }
 
     private State state() {
