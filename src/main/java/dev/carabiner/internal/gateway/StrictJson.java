@@ -25,7 +25,7 @@ public final class StrictJson {
     /** For any request, a message for an entity included. */
     public static final StrictJson ANY = new StrictJson(MAX_TOKENS);
 
-    /** For arguments that a schema validates item by item: twice as much as 1,000 renewals need. */
+    /** For any other request: twice as much as 1,000 renewals need. */
     public static final StrictJson SMALL = new StrictJson(20_000);
 
     /** The message for an entity may have 64 levels, and lies a few levels deep in its request. */

@@ -115,7 +115,7 @@ record OperationEndpoint(
     }
 
     private Object typed(String argument, String value) {
-        if (schema.isIntegers(argument)) {
+        if (schema.isList(argument)) {
             JsonArray numbers = new JsonArray();
             for (String number : value.split(",", -1)) {
                 numbers.add(number(number));

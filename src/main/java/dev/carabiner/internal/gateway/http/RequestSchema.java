@@ -50,8 +50,8 @@ final class RequestSchema {
         return schema != null && "integer".equals(schema.getString("type"));
     }
 
-    /** Returns whether the argument is a list of numbers. */
-    boolean isIntegers(String field) {
+    /** Returns whether the argument is a list. One in a query is a list of numbers. */
+    boolean isList(String field) {
         JsonObject schema = fields.get(field);
         return schema != null && "array".equals(schema.getString("type"));
     }
@@ -84,9 +84,14 @@ final class RequestSchema {
         });
     }
 
-    /** Returns the {@code bad_request} for the first value that the contract does not allow. */
+    /**
+     * Returns the {@code bad_request} for the first value that the contract does not allow. Lists are
+     * left to the operation: the validator takes a second for ten thousand wrong items.
+     */
     Optional<OperationFailure> findViolation(JsonObject args) {
-        OutputUnit result = validator.validate(args);
+        JsonObject flat = new JsonObject(new LinkedHashMap<>(args.getMap()));
+        flat.fieldNames().removeIf(field -> isList(field) && args.getValue(field) instanceof JsonArray);
+        OutputUnit result = validator.validate(flat);
         return result.getValid() ? Optional.empty() : Optional.of(refusal(result, args));
     }
 

@@ -42,6 +42,10 @@ public final class ReceivedBytes extends ChannelDuplexHandler {
 
     private long decoded;
     private long undecoded;
+    /** The lines that the decoder has not passed on. It makes objects of each header at once. */
+    private long lines;
+
+    private boolean isSocket;
     /** The fragments that a socket keeps until their message is whole. */
     private long fragments;
     /** The buffer of the decoder keeps its greatest size, and a WebSocket keeps its handshake. */
@@ -87,11 +91,13 @@ public final class ReceivedBytes extends ChannelDuplexHandler {
         if (message instanceof HttpRequest request) {
             long head = headBytes(request);
             longestHead = Math.max(longestHead, head);
+            // The size of the headers counts names, not lines.
+            lines -= request.headers().entries().size() + 2; // With the request line, and the blank one.
             requests.add(0L);
             addToRequest(REQUEST_OVERHEAD_BYTES + head / GROWTH);
         }
-        // Vert.x drops the rest of a request that has its response.
-        if (message instanceof HttpContent part && !requests.isEmpty()) {
+        if (message instanceof HttpContent part) {
+            lines -= lines(part.content());
             addToRequest(part.content().readableBytes());
         } else if (message instanceof WebSocketFrame frame) {
             decoded += frame.content().readableBytes() + FRAME_OVERHEAD_BYTES;
@@ -101,9 +107,9 @@ public final class ReceivedBytes extends ChannelDuplexHandler {
 
     @Override
     public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
-        boolean isInterim =
-                message instanceof HttpResponse response && response.status().equals(HttpResponseStatus.CONTINUE);
-        if (message instanceof LastHttpContent && !isInterim && !requests.isEmpty()) {
+        HttpResponseStatus status = message instanceof HttpResponse response ? response.status() : null;
+        isSocket |= HttpResponseStatus.SWITCHING_PROTOCOLS.equals(status);
+        if (message instanceof LastHttpContent && !HttpResponseStatus.CONTINUE.equals(status) && !requests.isEmpty()) {
             decoded -= requests.remove();
             budget.set(this, 0); // So does a response.
             report();
@@ -129,20 +135,33 @@ public final class ReceivedBytes extends ChannelDuplexHandler {
     }
 
     private void addToRequest(long bytes) {
-        requests.add(requests.removeLast() + bytes);
-        decoded += bytes;
+        if (!requests.isEmpty()) { // Vert.x drops the rest of a request that has its response.
+            requests.add(requests.removeLast() + bytes);
+            decoded += bytes;
+        }
+    }
+
+    private static long lines(ByteBuf bytes) {
+        long lines = 0;
+        for (int at = bytes.readerIndex(); (at = bytes.indexOf(at, bytes.writerIndex(), (byte) '\n') + 1) > 0; ) {
+            lines++;
+        }
+        return lines;
     }
 
     private void report() {
         if (channel.isOpen()) {
-            budget.set(this, GROWTH * (undecoded + decoded + fragments + longestHead) - FREE_BYTES);
+            long bytes = undecoded + lines * FIELD_OVERHEAD_BYTES + decoded + fragments + longestHead;
+            budget.set(this, GROWTH * bytes - FREE_BYTES);
         }
     }
 
     private final class BeforeDecoder extends ChannelInboundHandlerAdapter {
         @Override
         public void channelRead(ChannelHandlerContext context, Object message) {
-            undecoded += ((ByteBuf) message).readableBytes();
+            ByteBuf bytes = (ByteBuf) message;
+            undecoded += bytes.readableBytes();
+            lines += isSocket ? 0 : lines(bytes);
             context.fireChannelRead(message);
             report();
             budget.enforce();

@@ -19,13 +19,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RequestBudgetTest {
-    private static final String UPLOAD = "POST / HTTP/1.1\r\nContent-Length: 30000\r\n\r\n" + "x".repeat(30_000);
+    private static final String UPLOAD = "POST / HTTP/1.1\r\nContent-Length: 30000\r\n\r\n" + "x\n".repeat(15_000);
 
     private final RequestBudget budget = new RequestBudget(100_000);
     private final List<String> evicted = new ArrayList<>();
 
     @ParameterizedTest
-    @ValueSource(strings = {"body", "header", "pipelined"})
+    @ValueSource(strings = {"body", "header", "headers", "pipelined"})
     void sender_thatHasHeldMemoryLongest_givesWayToANewOne(String kind) {
         send(connect("ordinary"), "GET / HTTP/1.1\r\nHost: localhost\r\n\r\n");
         send(
@@ -33,7 +33,8 @@ class RequestBudgetTest {
                 switch (kind) {
                     case "body" -> UPLOAD.substring(0, 29_000);
                     case "header" -> "GET / HTTP/1.1\r\nX: " + "x".repeat(30_000);
-                    default -> "GET / HTTP/1.1\r\n\r\n".repeat(30);
+                    case "headers" -> "GET / HTTP/1.1\r\n" + "a:b\r\n".repeat(500);
+ default -> "GET / HTTP/1.1\r\n\r\n".repeat(30);
                 });
         assertThat(evicted).isEmpty();
 

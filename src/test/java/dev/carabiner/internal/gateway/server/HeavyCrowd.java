@@ -103,6 +103,10 @@ final class HeavyCrowd {
                     peer.send(("GET /" + "x".repeat(16_000) + " HTTP/1.1\r\n" + LONG_HEADER).getBytes(US_ASCII));
                     note(peer);
                 }),
+                new Wave("tiny headers without their end", 3_500, peer -> {
+                    peer.send(("GET / HTTP/1.1\r\n" + "a:b\r\n".repeat(780)).getBytes(US_ASCII));
+                    note(peer);
+                }),
                 new Wave("requests behind a wait", 2_000, peer -> {
                     peer.sendRequest("POST", ACQUIRE, WAIT, HOST);
                     peer.send(tiny);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.carabiner.TestJvm;
 import dev.carabiner.cluster.CarabinerClusterManager;
 import dev.carabiner.config.CarabinerOptions;
-import dev.carabiner.internal.gateway.Await;
 import dev.carabiner.internal.gateway.RawPeer;
 import dev.carabiner.internal.gateway.server.HeavyCrowd.Wave;
 import io.vertx.core.Vertx;
@@ -47,16 +46,15 @@ class HeavyRequestsIT {
     void bystander_besideTheHeaviestRequests_keepsItsLease() throws Exception {
         Path log = folder.resolve("log");
         try (MemberProcess member = MemberProcess.start(
-                        List.of(), log, TestJvm.program(), "-Xmx128m", "-XX:+ExitOnOutOfMemoryError");
-                RawPeer bystander = new RawPeer(member.port())) {
-            Vertx sender = Await.result(Vertx.builder()
+                        List.of(), log, TestJvm.program(), "-Xmx128m", "-XX:+ExitOnOutOfMemoryError")) {
+            Vertx sender = Vertx.builder()
                     .withClusterManager(new CarabinerClusterManager(CarabinerOptions.defaults()
                             .with("cluster.name", member.cluster())
                             .with("cluster.join", member.address())
                             .with("cluster.port", "0")
                             .with("cluster.meshPort", "0")))
-                    .buildClustered());
-            try {
+                    .buildClustered().await(TestJvm.TIMEOUT);
+            try (RawPeer bystander = new RawPeer(member.port())) {
                 HeavyCrowd crowd = new HeavyCrowd(member.port(), sender.eventBus());
                 AtomicBoolean over = new AtomicBoolean();
                 JsonObject lease = call(bystander, "acquire", JsonObject.of("ttl", TTL_MILLIS, "wait", 10_000));
@@ -80,7 +78,7 @@ class HeavyRequestsIT {
                 assertThat(Files.readString(log)).doesNotContain("OutOfMemory", "OutOfDirectMemory", " ERROR ");
             } finally {
                 Files.readAllLines(log).stream().limit(200).forEach(System.out::println);
-                Await.result(sender.close());
+                sender.close().await(TestJvm.TIMEOUT);
             }
         }
     }
