@@ -2,6 +2,7 @@ package dev.carabiner.client;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.base.text.OwnJson;
 import dev.carabiner.internal.holder.lease.LockLink;
 import dev.carabiner.internal.protocol.AcquireArgs;
 import dev.carabiner.internal.protocol.BadRequests;
@@ -10,7 +11,6 @@ import dev.carabiner.internal.protocol.EntityArgs;
 import dev.carabiner.internal.protocol.ErrorDetails;
 import dev.carabiner.internal.protocol.LockFailures;
 import dev.carabiner.internal.protocol.Op;
-import dev.carabiner.internal.protocol.PlainJson;
 import dev.carabiner.internal.protocol.RenewalTimeout;
 import dev.carabiner.internal.protocol.RenewalsAndReleases;
 import io.vertx.core.json.JsonArray;
@@ -248,7 +248,7 @@ final class Request {
     }
 
     private String encoded(long id, JsonObject arguments) {
-        return PlainJson.write(JsonObject.of("id", id, "op", op, "args", arguments));
+        return OwnJson.text(JsonObject.of("id", id, "op", op, "args", arguments));
     }
 
     /** Records that the call is sent to a member now. */

@@ -11,9 +11,9 @@ import java.util.function.BiConsumer;
 
 /**
  * Passes a member's messages on to their calls and listeners, and tells the connection which of them count
- * against the member. Each case returns whether it does. Owned by the context of the link.
+ * against the member. Owned by the context of the link.
  */
-final class Responses implements ServerMessage.Cases<Boolean> {
+final class Responses {
     private final Ticker ticker;
     private final Calls calls;
     private final Connection connection;
@@ -29,9 +29,16 @@ final class Responses implements ServerMessage.Cases<Boolean> {
     void onMessage(ServerMessage message) {
         if (message.respondsTo(CallSender.PING_ID)) {
             calls.onPingResponse(); // A member responds to it even if it can do nothing else.
-        } else {
-            connection.onResponse(message.match(this));
+            return;
         }
+        boolean countsAgainstMember = false;
+        switch (message) {
+            case ServerMessage.Result(long id, JsonObject result) ->
+                calls.removeServed(id, ticker.nanoTime()).ifPresent(call -> call.succeed(result));
+            case ServerMessage.Failure failure -> countsAgainstMember = onFailure(failure);
+            case ServerMessage.Event(String name, JsonObject data) -> events.accept(name, data);
+        }
+        connection.onResponse(countsAgainstMember);
     }
 
     /** A holder counts from its call, so it does not matter which member has renewed the lease. */
@@ -39,14 +46,8 @@ final class Responses implements ServerMessage.Cases<Boolean> {
         calls.removeRenewal(message.id(), ticker.nanoTime()).ifPresent(call -> call.succeed(message.result()));
     }
 
-    @Override
-    public Boolean result(ServerMessage.Result message) {
-        calls.removeServed(message.id(), ticker.nanoTime()).ifPresent(call -> call.succeed(message.result()));
-        return false;
-    }
-
-    @Override
-    public Boolean failure(ServerMessage.Failure message) {
+    /** Returns whether the failure counts against the member. */
+    private boolean onFailure(ServerMessage.Failure message) {
         Optional<Request> refused =
                 message.id().flatMap(id -> calls.removeRefused(id, message.failure(), ticker.nanoTime()));
         refused.ifPresent(call -> call.refuse(message.failure()));
@@ -64,11 +65,5 @@ final class Responses implements ServerMessage.Cases<Boolean> {
         return connection.announced().offers(Op.CLUSTER_HEALTH.label())
                 ? details.containsKey(EntityArgs.DELIVERED) && !details.containsKey(LockFailures.NO_QUORUM)
                 : details.containsKey(EntityArgs.LOAD_FAILED);
-    }
-
-    @Override
-    public Boolean event(ServerMessage.Event message) {
-        events.accept(message.name(), message.data());
-        return false;
     }
 }

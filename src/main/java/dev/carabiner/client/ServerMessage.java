@@ -4,7 +4,6 @@ import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.base.text.OwnJson;
 import dev.carabiner.internal.protocol.BadRequests;
-import dev.carabiner.internal.protocol.PlainJson;
 import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
 import java.util.Optional;
@@ -12,46 +11,20 @@ import org.jspecify.annotations.Nullable;
 
 /** A message from a member. */
 sealed interface ServerMessage {
-    <R> R match(Cases<R> cases);
-
     /** Whether this is the result or the failure of the request with this id. */
     default boolean respondsTo(long id) {
         return (this instanceof Result result && result.id() == id)
                 || (this instanceof Failure failure && failure.id().equals(Optional.of(id)));
     }
 
-    /** Handles each kind of message. */
-    interface Cases<R> {
-        R result(Result message);
-
-        R failure(Failure message);
-
-        R event(Event message);
-    }
-
     /** The result of an operation. */
-    record Result(long id, JsonObject result) implements ServerMessage {
-        @Override
-        public <R> R match(Cases<R> cases) {
-            return cases.result(this);
-        }
-    }
+    record Result(long id, JsonObject result) implements ServerMessage {}
 
     /** The failure of an operation. It has no id if the member could not read the request. */
-    record Failure(Optional<Long> id, OperationFailure failure) implements ServerMessage {
-        @Override
-        public <R> R match(Cases<R> cases) {
-            return cases.failure(this);
-        }
-    }
+    record Failure(Optional<Long> id, OperationFailure failure) implements ServerMessage {}
 
     /** An event, which the member sends without a request. */
-    record Event(String name, JsonObject data) implements ServerMessage {
-        @Override
-        public <R> R match(Cases<R> cases) {
-            return cases.event(this);
-        }
-    }
+    record Event(String name, JsonObject data) implements ServerMessage {}
 
     /**
      * Parses a message.
@@ -61,8 +34,7 @@ sealed interface ServerMessage {
      */
     static ServerMessage parse(String text) {
         try {
-            Optional<JsonObject> plain = PlainJson.read(text);
-            if ((plain.isPresent() ? plain.get() : OwnJson.value(text)) instanceof JsonObject frame) {
+            if (OwnJson.value(text) instanceof JsonObject frame) {
                 return parse(frame);
             }
         } catch (RuntimeException malformed) {

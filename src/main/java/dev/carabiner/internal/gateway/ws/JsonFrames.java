@@ -5,7 +5,6 @@ import dev.carabiner.internal.base.text.OwnJson;
 import dev.carabiner.internal.gateway.Failures;
 import dev.carabiner.internal.gateway.JsonText;
 import dev.carabiner.internal.protocol.LeavingEvent;
-import dev.carabiner.internal.protocol.PlainJson;
 import dev.carabiner.internal.protocol.RequestFrame;
 import dev.carabiner.internal.protocol.WelcomeDocument;
 import io.vertx.core.json.JsonObject;
@@ -89,7 +88,7 @@ public final class JsonFrames implements Subprotocol {
         Optional<Object> id = Optional.empty();
         RequestFrame frame;
         try {
-            JsonObject json = PlainJson.read(message).orElseGet(() -> JsonText.object("frame", message));
+            JsonObject json = JsonText.object("frame", message);
             id = RequestFrame.idOf(json);
             frame = RequestFrame.parse(json);
         } catch (RuntimeException refused) {
@@ -110,7 +109,7 @@ public final class JsonFrames implements Subprotocol {
     private record IdEncoder(Optional<Object> id) implements ResponseEncoder {
         @Override
         public Optional<String> success(JsonObject result) {
-            return Optional.of(PlainJson.write(response().put("ok", true).put("result", result)));
+            return Optional.of(OwnJson.text(response().put("ok", true).put("result", result)));
         }
 
         @Override
