@@ -17,9 +17,7 @@ import java.util.List;
  * <p>{@link #halve} reduces the weight of old occurrences. For one thread.
  */
 public final class HotKeys {
-    /**
-     * Longer keys have no count of their own, so that memory is bounded; the total includes them.
-     */
+    /** Longer keys are not counted, so that memory is bounded. */
     public static final int MAX_LENGTH = 256;
 
     private static final int NONE = -1;
@@ -30,7 +28,6 @@ public final class HotKeys {
     private final long[] counts;
     private final long[] errors;
     private int used;
-    private long total;
 
     // A hash table from keys to entries, chained. An entry keeps its number when its key moves, and
     // knows its place.
@@ -65,7 +62,6 @@ public final class HotKeys {
 
     /** Counts a key once. */
     public void count(String key) {
-        total++;
         if (key.length() > MAX_LENGTH) {
             return;
         }
@@ -87,14 +83,6 @@ public final class HotKeys {
         }
     }
 
-    /**
-     * The number of occurrences, including those of keys without a place; {@link #halve}
-     * halves it too.
-     */
-    public long total() {
-        return total;
-    }
-
     /** The most frequent keys, at most {@code most} of them, the most frequent first. */
     public List<Hot> top(int most) {
         List<Hot> top = new ArrayList<>();
@@ -106,7 +94,6 @@ public final class HotKeys {
 
     /** Halves all counts, and drops the keys whose count is then zero. */
     public void halve() {
-        total /= 2;
         for (int place = 0; place < used; place++) {
             counts[place] /= 2;
             errors[place] /= 2;

@@ -188,29 +188,12 @@ public final class Membership implements SharedRing {
         RingDescriptor found = reading.descriptor();
         updateLivenessAndPlacement(found);
         int format = formats.of(found, seen, ports.ticker().nanoTime());
-        rules.plan(found, seen, goal, liveness, format, writes.commitId(found))
-                .match(new MembershipAction.Cases<Runnable>() {
-                    @Override
-                    public Runnable settled() {
-                        return Membership.this::settle;
-                    }
-
-                    @Override
-                    public Runnable blocked(MembershipAction.Blocked blocked) {
-                        return () -> block(blocked.holder());
-                    }
-
-                    @Override
-                    public Runnable write(MembershipAction.Write write) {
-                        return () -> Membership.this.write(reading, write.next());
-                    }
-
-                    @Override
-                    public Runnable refused(MembershipAction.Refused refused) {
-                        return () -> refuse(new IllegalStateException(refused.reason()));
-                    }
-                })
-                .run();
+        switch (rules.plan(found, seen, goal, liveness, format, writes.commitId(found))) {
+            case MembershipAction.Settled _ -> settle();
+            case MembershipAction.Blocked blocked -> block(blocked.holder());
+            case MembershipAction.Write write -> write(reading, write.next());
+            case MembershipAction.Refused refused -> refuse(new IllegalStateException(refused.reason()));
+        }
     }
 
     private void write(MembershipReads.Reading before, RingDescriptor after) {

@@ -10,6 +10,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Reads the present state of the topics that can be watched. */
@@ -33,9 +34,9 @@ final class TopicStates {
         long lists =
                 topics.stream().filter(topic -> topic instanceof Topic.Locks).count();
         // All pages of one response together may be as long as a single page.
-        TopicReader topicReader = new TopicReader(LockListing.ENTRY_LIMIT / (int) Math.max(1, lists), connection);
+        int entries = LockListing.ENTRY_LIMIT / (int) Math.max(1, lists);
         Map<String, Future<UnencodedResult>> read = new LinkedHashMap<>();
-        topics.forEach(topic -> read.put(topic.label(), topic.match(topicReader)));
+        topics.forEach(topic -> read.put(topic.label(), state(topic, entries, connection)));
         return Future.all(List.copyOf(read.values())).map(all -> {
             long bytes = all.<UnencodedResult>list().stream()
                     .mapToLong(UnencodedResult::bytes)
@@ -49,38 +50,19 @@ final class TopicStates {
         });
     }
 
-    private final class TopicReader implements Topic.Cases<Future<UnencodedResult>> {
-        private final int entries;
-        private final Object connection;
+    private Future<UnencodedResult> state(Topic topic, int entries, Object connection) {
+        return switch (topic) {
+            case Topic.Members _ -> ofRing(view -> MemberDocuments.listAt(view.version(), view.members()));
+            case Topic.Ring _ -> ofRing(view -> RingDocuments.ring(view.version(), view.ring()));
+            case Topic.Lock lock -> operations.snapshot(lock.name()).map(UnencodedResult::of);
+            case Topic.Locks locks ->
+                listing.page(ListArgs.first(locks.prefix()), entries, connection)
+                        .map(UnencodedResult::of);
+        };
+    }
 
-        private TopicReader(int entries, Object connection) {
-            this.entries = entries;
-            this.connection = connection;
-        }
-
-        @Override
-        public Future<UnencodedResult> members(Topic.Members topic) {
-            RingView view = ring.get();
-            return Future.succeededFuture(
-                    new UnencodedResult(0, anybody -> MemberDocuments.listAt(view.version(), view.members())));
-        }
-
-        @Override
-        public Future<UnencodedResult> ring(Topic.Ring topic) {
-            RingView view = ring.get();
-            return Future.succeededFuture(
-                    new UnencodedResult(0, anybody -> RingDocuments.ring(view.version(), view.ring())));
-        }
-
-        @Override
-        public Future<UnencodedResult> lock(Topic.Lock topic) {
-            return operations.snapshot(topic.name()).map(UnencodedResult::of);
-        }
-
-        @Override
-        public Future<UnencodedResult> locks(Topic.Locks topic) {
-            return listing.page(ListArgs.first(topic.prefix()), entries, connection)
-                    .map(UnencodedResult::of);
-        }
+    private Future<UnencodedResult> ofRing(Function<RingView, JsonObject> document) {
+        RingView view = ring.get();
+        return Future.succeededFuture(new UnencodedResult(0, anybody -> document.apply(view)));
     }
 }

@@ -31,7 +31,6 @@ class HotKeysTest {
             truth.merge(key, 1L, Long::sum);
         }
         List<HotKeys.Hot> top = hot.top(100);
-        assertThat(hot.total()).isEqualTo(stream.size());
         assertThat(top).hasSize(Math.min(places, truth.size()));
         assertThat(top).isSortedAccordingTo((a, b) -> Long.compare(b.count(), a.count()));
         assertThat(top).extracting(HotKeys.Hot::key).doesNotHaveDuplicates();
@@ -65,7 +64,6 @@ class HotKeysTest {
         hot.count("once");
         hot.halve();
         assertThat(hot.top(4)).containsExactly(new HotKeys.Hot("old", 2, 0));
-        assertThat(hot.total()).isEqualTo(3);
         IntStream.range(0, 3).forEach(i -> hot.count("new"));
         assertThat(hot.top(4)).containsExactly(new HotKeys.Hot("new", 3, 0), new HotKeys.Hot("old", 2, 0));
         hot.halve();
@@ -77,11 +75,10 @@ class HotKeysTest {
     }
 
     @Test
-    void count_ofLongKey_isInTheTotalOnly() {
+    void count_ofLongKey_countsNothing() {
         HotKeys hot = new HotKeys(2);
         hot.count("k".repeat(HotKeys.MAX_LENGTH + 1));
         hot.count("k".repeat(HotKeys.MAX_LENGTH));
-        assertThat(hot.total()).isEqualTo(2);
         assertThat(hot.top(2)).hasSize(1);
     }
 

@@ -28,8 +28,6 @@ public final class BinaryWriter {
      */
     private static final ThreadLocal<byte @Nullable []> SPARE = new ThreadLocal<>();
 
-    private final int format;
-
     // An array, because a buffer checks its bounds in several layers for each byte.
     private byte[] bytes;
     private int length;
@@ -37,10 +35,6 @@ public final class BinaryWriter {
 
     /** Begins something that states no format, such as a log entry. The release before must read it. */
     public BinaryWriter(int expectedBytes) {
-        this(expectedBytes, Format.OLDEST);
-    }
-
-    private BinaryWriter(int expectedBytes, int format) {
         byte[] spare = SPARE.get();
         if (spare != null && spare.length >= expectedBytes) {
             SPARE.set(null);
@@ -48,27 +42,16 @@ public final class BinaryWriter {
         } else {
             this.bytes = new byte[expectedBytes];
         }
-        this.format = format;
     }
 
     /** Begins something that has a format, and writes its number. */
     public static BinaryWriter in(int format, int expectedBytes) {
-        return new BinaryWriter(expectedBytes, format).tag(format);
-    }
-
-    /** Begins a part of something that has this format, and does not write the number again. */
-    public static BinaryWriter within(int format, int expectedBytes) {
-        return new BinaryWriter(expectedBytes, format);
+        return new BinaryWriter(expectedBytes).tag(format);
     }
 
     /** Begins a packet of the consensus or a keyed message. */
     public static BinaryWriter marked(int format, int expectedBytes) {
-        return new BinaryWriter(expectedBytes, format).tag(Format.MARK + format);
-    }
-
-    /** Returns the {@link Format} that is to be written. */
-    public int format() {
-        return format;
+        return new BinaryWriter(expectedBytes).tag(Format.MARK + format);
     }
 
     /** Returns how many bytes were written. */
@@ -121,23 +104,6 @@ public final class BinaryWriter {
 
     @CanIgnoreReturnValue
     public BinaryWriter text(String value) {
-        int start = length;
-        int count = value.length();
-        number(count).reserve(count);
-        for (int at = 0; at < count; at++) {
-            char c = value.charAt(at);
-            if (c >= 0x80) {
-                length = start;
-                return unicode(value);
-            }
-            bytes[length + at] = (byte) c;
-        }
-        length += count;
-        return this;
-    }
-
-    @CanIgnoreReturnValue
-    private BinaryWriter unicode(String value) {
         byte[] encoded = value.getBytes(StandardCharsets.UTF_8);
         number(encoded.length);
         reserve(encoded.length);

@@ -1,6 +1,5 @@
 package dev.carabiner.internal.lock.messages;
 
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.carabiner.internal.base.binary.BinaryReader;
 import dev.carabiner.internal.base.binary.BinaryWriter;
 import dev.carabiner.internal.lock.rules.AttemptId;
@@ -42,7 +41,82 @@ final class BinaryCommands {
     /** @param base a number that is not greater than that of any command in the message */
     static void write(BinaryWriter out, LockCommand command, long base) {
         // Attempt numbers are relative to the base, because they grow while the member runs.
-        command.match(new Writer(out, base));
+        long attempt = command.origin().number() - base;
+        switch (command) {
+            case LockCommand.Acquire acquire -> {
+                BinaryLocks.writeRequest(
+                        out.tag(ACQUIRE).number(attempt).number(acquire.invocation()), acquire.request());
+                out.flag(acquire.mayWait())
+                        .optional(acquire.ticket(), BinaryLocks::writeTicket)
+                        .number(acquire.waitedMillis());
+            }
+            case LockCommand.Renew renew -> {
+                BinaryLocks.writeKey(out.tag(RENEW).number(attempt), renew.key());
+                out.optional(renew.token(), BinaryLocks::writeToken);
+                out.flag(renew.ttlMillis().isPresent());
+                renew.ttlMillis().ifPresent(out::number);
+                writePrincipal(out, renew.principal());
+            }
+            case LockCommand.RenewAll renewAll -> {
+                out.tag(RENEW_ALL).number(attempt).list(renewAll.grants(), (to, grant) -> {
+                    BinaryLocks.writeKey(to, grant.key());
+                    BinaryLocks.writeToken(to, grant.token());
+                });
+                writePrincipal(out, renewAll.principal());
+            }
+            case LockCommand.Confirm confirm -> {
+                BinaryLocks.writeKey(out.tag(CONFIRM).number(attempt).number(confirm.invocation()), confirm.key());
+                out.number(confirm.token().value());
+            }
+            case LockCommand.Release release -> {
+                BinaryLocks.writeKey(out.tag(RELEASE).number(attempt), release.key());
+                writePrincipal(out.optional(release.token(), BinaryLocks::writeToken), release.principal());
+            }
+            case LockCommand.ReleaseAfter releaseAfter -> {
+                BinaryLocks.writeKey(out.tag(RELEASE_AFTER).number(attempt), releaseAfter.key());
+                out.optional(releaseAfter.token(), BinaryLocks::writeToken).number(releaseAfter.afterMillis());
+                writePrincipal(out, releaseAfter.principal());
+            }
+            case LockCommand.Downgrade downgrade -> {
+                BinaryLocks.writeKey(out.tag(DOWNGRADE).number(attempt), downgrade.key());
+                writePrincipal(out.optional(downgrade.token(), BinaryLocks::writeToken), downgrade.principal());
+            }
+            case LockCommand.Close close -> {
+                BinaryLocks.writeKey(out.tag(CLOSE).number(attempt), close.key());
+                out.number(close.token().value()).number(close.lastAttempt());
+            }
+            case LockCommand.Cancel cancel -> {
+                BinaryLocks.writeKey(out.tag(CANCEL).number(attempt), cancel.key());
+                writePrincipal(out.optional(cancel.token(), BinaryLocks::writeToken), cancel.principal());
+            }
+            case LockCommand.Withdraw withdraw ->
+                BinaryLocks.writeKey(out.tag(WITHDRAW).number(attempt).number(withdraw.invocation()), withdraw.key());
+            case LockCommand.Break breaking ->
+                out.tag(BREAK)
+                        .number(attempt)
+                        .text(breaking.lock().value())
+                        .list(breaking.tokens(), BinaryLocks::writeToken)
+                        .text(breaking.reason());
+            case LockCommand.Get get ->
+                out.tag(GET).number(attempt).text(get.lock().value());
+            case LockCommand.Check check ->
+                out.tag(CHECK)
+                        .number(attempt)
+                        .text(check.lock().value())
+                        .number(check.token().value());
+            case LockCommand.Names names ->
+                out.tag(NAMES)
+                        .number(attempt)
+                        .text(names.prefix())
+                        .text(names.after())
+                        .number(names.count());
+            case LockCommand.Reclaim reclaim -> {
+                writePart(out.tag(RECLAIM).number(attempt), reclaim.part());
+                out.list(reclaim.waits(), BinaryCommands::writeWait);
+            }
+            case LockCommand.Forget _ ->
+                throw new IllegalArgumentException("forget is said by an owner to itself only");
+        }
     }
 
     static LockCommand read(BinaryReader in, String coordinator, long base) {
@@ -108,8 +182,8 @@ final class BinaryCommands {
         return new MessagePart(in.smallNumber(), in.smallNumber());
     }
 
-    private static BinaryWriter writePrincipal(BinaryWriter out, Principal principal) {
-        return out.text(principal.subject()).flag(principal.admin());
+    private static void writePrincipal(BinaryWriter out, Principal principal) {
+        out.text(principal.subject()).flag(principal.admin());
     }
 
     private static Principal readPrincipal(BinaryReader in) {
@@ -125,121 +199,5 @@ final class BinaryCommands {
 
     static LockCommand.Wait readWait(BinaryReader in) {
         return new LockCommand.Wait(in.number(), BinaryLocks.readRequest(in), BinaryLocks.readTicket(in), in.number());
-    }
-
-    /** Writes the fields of one command, after its kind and number. */
-    private record Writer(BinaryWriter out, long base) implements LockCommand.Cases<BinaryWriter> {
-        @CanIgnoreReturnValue
-        private BinaryWriter head(int kind, LockCommand command) {
-            return out.tag(kind).number(command.origin().number() - base);
-        }
-
-        @Override
-        public BinaryWriter acquire(LockCommand.Acquire command) {
-            BinaryLocks.writeRequest(head(ACQUIRE, command).number(command.invocation()), command.request());
-            return out.flag(command.mayWait())
-                    .optional(command.ticket(), BinaryLocks::writeTicket)
-                    .number(command.waitedMillis());
-        }
-
-        @Override
-        public BinaryWriter renew(LockCommand.Renew command) {
-            BinaryLocks.writeKey(head(RENEW, command), command.key());
-            out.optional(command.token(), BinaryLocks::writeToken);
-            out.flag(command.ttlMillis().isPresent());
-            command.ttlMillis().ifPresent(out::number);
-            return writePrincipal(out, command.principal());
-        }
-
-        @Override
-        public BinaryWriter renewAll(LockCommand.RenewAll command) {
-            head(RENEW_ALL, command).list(command.grants(), (to, grant) -> {
-                BinaryLocks.writeKey(to, grant.key());
-                BinaryLocks.writeToken(to, grant.token());
-            });
-            return writePrincipal(out, command.principal());
-        }
-
-        @Override
-        public BinaryWriter confirm(LockCommand.Confirm command) {
-            BinaryLocks.writeKey(head(CONFIRM, command).number(command.invocation()), command.key());
-            return out.number(command.token().value());
-        }
-
-        @Override
-        public BinaryWriter release(LockCommand.Release command) {
-            BinaryLocks.writeKey(head(RELEASE, command), command.key());
-            return writePrincipal(out.optional(command.token(), BinaryLocks::writeToken), command.principal());
-        }
-
-        @Override
-        public BinaryWriter releaseAfter(LockCommand.ReleaseAfter command) {
-            BinaryLocks.writeKey(head(RELEASE_AFTER, command), command.key());
-            out.optional(command.token(), BinaryLocks::writeToken).number(command.afterMillis());
-            return writePrincipal(out, command.principal());
-        }
-
-        @Override
-        public BinaryWriter downgrade(LockCommand.Downgrade command) {
-            BinaryLocks.writeKey(head(DOWNGRADE, command), command.key());
-            return writePrincipal(out.optional(command.token(), BinaryLocks::writeToken), command.principal());
-        }
-
-        @Override
-        public BinaryWriter close(LockCommand.Close command) {
-            BinaryLocks.writeKey(head(CLOSE, command), command.key());
-            return out.number(command.token().value()).number(command.lastAttempt());
-        }
-
-        @Override
-        public BinaryWriter cancel(LockCommand.Cancel command) {
-            BinaryLocks.writeKey(head(CANCEL, command), command.key());
-            return writePrincipal(out.optional(command.token(), BinaryLocks::writeToken), command.principal());
-        }
-
-        @Override
-        public BinaryWriter withdraw(LockCommand.Withdraw command) {
-            BinaryLocks.writeKey(head(WITHDRAW, command).number(command.invocation()), command.key());
-            return out;
-        }
-
-        @Override
-        public BinaryWriter breakLeases(LockCommand.Break command) {
-            return head(BREAK, command)
-                    .text(command.lock().value())
-                    .list(command.tokens(), BinaryLocks::writeToken)
-                    .text(command.reason());
-        }
-
-        @Override
-        public BinaryWriter get(LockCommand.Get command) {
-            return head(GET, command).text(command.lock().value());
-        }
-
-        @Override
-        public BinaryWriter check(LockCommand.Check command) {
-            return head(CHECK, command)
-                    .text(command.lock().value())
-                    .number(command.token().value());
-        }
-
-        @Override
-        public BinaryWriter names(LockCommand.Names command) {
-            return head(NAMES, command)
-                    .text(command.prefix())
-                    .text(command.after())
-                    .number(command.count());
-        }
-
-        @Override
-        public BinaryWriter reclaim(LockCommand.Reclaim command) {
-            writePart(head(RECLAIM, command), command.part());
-            return out.list(command.waits(), BinaryCommands::writeWait);
-        }
-
-        @Override
-        public BinaryWriter forget(LockCommand.Forget command) {
-            throw new IllegalArgumentException("forget is said by an owner to itself only");
-        }
     }
 }

@@ -1,6 +1,5 @@
 package dev.carabiner.internal.lock.messages;
 
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.carabiner.internal.base.trace.RequestId;
 import dev.carabiner.internal.lock.rules.LockChange;
 import dev.carabiner.internal.lock.rules.LockCommand;
@@ -24,35 +23,6 @@ public sealed interface MemberMessage {
      * read the ring.
      */
     long ringVersion();
-
-    /** Calls the case for this kind of message. */
-    @CanIgnoreReturnValue
-    <R> R match(Cases<R> cases);
-
-    /** One method for each kind of message. */
-    interface Cases<R> {
-        R commands(Commands message);
-
-        R replies(Replies message);
-
-        R pushed(Pushed message);
-
-        R claimed(Claimed message);
-
-        R handOver(HandOver message);
-
-        R handedOver(HandedOver message);
-
-        R watching(Watching message);
-
-        R changed(Changed message);
-
-        R diagnostic(Diagnostic message);
-
-        R handedHistory(HandedHistory message);
-
-        R historyReceipt(HistoryReceipt message);
-    }
 
     /**
      * Commands from a coordinator to an owner.
@@ -79,11 +49,6 @@ public sealed interface MemberMessage {
                 this(shard, command, Optional.empty());
             }
         }
-
-        @Override
-        public <R> R match(Cases<R> cases) {
-            return cases.commands(this);
-        }
     }
 
     /** Replies to a coordinator's numbered attempts. */
@@ -94,11 +59,6 @@ public sealed interface MemberMessage {
 
         /** The reply to the attempt with this number. */
         public record AttemptReply(long number, LockReply reply) {}
-
-        @Override
-        public <R> R match(Cases<R> cases) {
-            return cases.replies(this);
-        }
     }
 
     /** Messages that an owner sends to a coordinator without being asked. */
@@ -106,23 +66,13 @@ public sealed interface MemberMessage {
         public Pushed {
             pushes = List.copyOf(pushes);
         }
-
-        @Override
-        public <R> R match(Cases<R> cases) {
-            return cases.pushed(this);
-        }
     }
 
     /**
      * Announces that a member has claimed a shard. Every coordinator then reclaims its waits there,
      * even if it has none.
      */
-    record Claimed(long ringVersion, int shard, long epoch, String owner) implements MemberMessage {
-        @Override
-        public <R> R match(Cases<R> cases) {
-            return cases.claimed(this);
-        }
-    }
+    record Claimed(long ringVersion, int shard, long epoch, String owner) implements MemberMessage {}
 
     /**
      * Requests a handover. The owner that the ring names sends it to the owner that the shard's
@@ -131,12 +81,7 @@ public sealed interface MemberMessage {
      * @param epoch the epoch of the ownership to end; a late copy of this message cannot end a
      *     later ownership
      */
-    record HandOver(long ringVersion, int shard, long epoch, String successor) implements MemberMessage {
-        @Override
-        public <R> R match(Cases<R> cases) {
-            return cases.handOver(this);
-        }
-    }
+    record HandOver(long ringVersion, int shard, long epoch, String successor) implements MemberMessage {}
 
     /**
      * The reply to {@link HandOver}.
@@ -180,11 +125,6 @@ public sealed interface MemberMessage {
                 return handed;
             }
         }
-
-        @Override
-        public <R> R match(Cases<R> cases) {
-            return cases.handedOver(this);
-        }
     }
 
     /**
@@ -193,12 +133,7 @@ public sealed interface MemberMessage {
      *
      * @param coordinator the sender
      */
-    record Watching(long ringVersion, String coordinator, Interest interest) implements MemberMessage {
-        @Override
-        public <R> R match(Cases<R> cases) {
-            return cases.watching(this);
-        }
-    }
+    record Watching(long ringVersion, String coordinator, Interest interest) implements MemberMessage {}
 
     /**
      * Changes of leases, for the watchers at a coordinator. Changes of one lock come in the order
@@ -207,11 +142,6 @@ public sealed interface MemberMessage {
     record Changed(long ringVersion, List<LockChange> changes) implements MemberMessage {
         public Changed {
             changes = List.copyOf(changes);
-        }
-
-        @Override
-        public <R> R match(Cases<R> cases) {
-            return cases.changed(this);
         }
     }
 
@@ -222,34 +152,19 @@ public sealed interface MemberMessage {
      * @param topic empty in a response
      */
     record Diagnostic(long ringVersion, String sender, long number, String topic, String json)
-            implements MemberMessage {
-        @Override
-        public <R> R match(Cases<R> cases) {
-            return cases.diagnostic(this);
-        }
-    }
+            implements MemberMessage {}
 
     /**
      * A piece of the history of a member that leaves. No lock depends on it.
      *
      * @param number identifies this message at the sender
      */
-    record HandedHistory(long ringVersion, String sender, long number, Buffer piece) implements MemberMessage {
-        @Override
-        public <R> R match(Cases<R> cases) {
-            return cases.handedHistory(this);
-        }
-    }
+    record HandedHistory(long ringVersion, String sender, long number, Buffer piece) implements MemberMessage {}
 
     /**
      * The reply to the {@link HandedHistory} with this number.
      *
      * @param taken false if the sender of the history should turn to another member
      */
-    record HistoryReceipt(long ringVersion, long number, boolean taken) implements MemberMessage {
-        @Override
-        public <R> R match(Cases<R> cases) {
-            return cases.historyReceipt(this);
-        }
-    }
+    record HistoryReceipt(long ringVersion, long number, boolean taken) implements MemberMessage {}
 }

@@ -38,7 +38,7 @@ public final class MemberMessageCodec {
 
     /** Writes a message in this format. */
     public static Buffer encode(MemberMessage message, int format) {
-        return message.match(new Writer(BinaryWriter.in(format, 256))).toBuffer();
+        return write(BinaryWriter.in(format, 256), message).toBuffer();
     }
 
     /**
@@ -121,94 +121,65 @@ public final class MemberMessageCodec {
     }
 
     /** Writes one message, after its format. */
-    private record Writer(BinaryWriter out) implements MemberMessage.Cases<BinaryWriter> {
-        private BinaryWriter head(int kind, MemberMessage message) {
-            return out.tag(kind).number(message.ringVersion());
-        }
+    private static BinaryWriter write(BinaryWriter out, MemberMessage message) {
+        return switch (message) {
+            case MemberMessage.Commands commands -> {
+                out.reserve(BYTES_PER_COMMAND * commands.items().size());
+                yield head(out, COMMANDS, commands)
+                        .id(commands.coordinator())
+                        .number(commands.closedBelow())
+                        .list(commands.items(), (w, item) -> {
+                            w.number(item.shard())
+                                    .text(item.request().map(RequestId::text).orElse(""));
+                            BinaryCommands.write(w, item.command(), commands.closedBelow());
+                        });
+            }
+            case MemberMessage.Replies replies ->
+                head(out, REPLIES, replies).list(replies.items(), (w, item) -> {
+                    w.number(item.number());
+                    BinaryReplies.write(w, item.reply());
+                });
+            case MemberMessage.Pushed pushed ->
+                head(out, PUSHED, pushed).list(pushed.pushes(), BinaryReplies::writePush);
+            case MemberMessage.Claimed claimed ->
+                head(out, CLAIMED, claimed)
+                        .number(claimed.shard())
+                        .number(claimed.epoch())
+                        .id(claimed.owner());
+            case MemberMessage.HandOver request ->
+                head(out, HAND_OVER, request)
+                        .number(request.shard())
+                        .number(request.epoch())
+                        .id(request.successor());
+            case MemberMessage.HandedOver reply ->
+                head(out, HANDED_OVER, reply)
+                        .number(reply.shard())
+                        .optional(reply.handed(), MemberMessageCodec::writeHandoverState);
+            case MemberMessage.Watching watching ->
+                head(out, WATCHING, watching)
+                        .id(watching.coordinator())
+                        .list(watching.interest().names(), (w, name) -> w.text(name.value()))
+                        .list(watching.interest().prefixes(), BinaryWriter::text);
+            case MemberMessage.Changed changed ->
+                head(out, CHANGED, changed).list(changed.changes(), BinaryReplies::writeChange);
+            case MemberMessage.Diagnostic diagnostic ->
+                head(out, DIAGNOSTIC, diagnostic)
+                        .id(diagnostic.sender())
+                        .number(diagnostic.number())
+                        .text(diagnostic.topic())
+                        .text(diagnostic.json());
+            case MemberMessage.HandedHistory history ->
+                head(out, HANDED_HISTORY, history)
+                        .id(history.sender())
+                        .number(history.number())
+                        .bytes(history.piece());
+            case MemberMessage.HistoryReceipt receipt ->
+                head(out, HISTORY_RECEIPT, receipt).number(receipt.number()).flag(receipt.taken());
+        };
+    }
 
-        @Override
-        public BinaryWriter commands(MemberMessage.Commands message) {
-            out.reserve(BYTES_PER_COMMAND * message.items().size());
-            return head(COMMANDS, message)
-                    .id(message.coordinator())
-                    .number(message.closedBelow())
-                    .list(message.items(), (w, item) -> {
-                        w.number(item.shard())
-                                .text(item.request().map(RequestId::text).orElse(""));
-                        BinaryCommands.write(w, item.command(), message.closedBelow());
-                    });
-        }
-
-        @Override
-        public BinaryWriter replies(MemberMessage.Replies message) {
-            return head(REPLIES, message).list(message.items(), (w, item) -> {
-                w.number(item.number());
-                BinaryReplies.write(w, item.reply());
-            });
-        }
-
-        @Override
-        public BinaryWriter pushed(MemberMessage.Pushed message) {
-            return head(PUSHED, message).list(message.pushes(), BinaryReplies::writePush);
-        }
-
-        @Override
-        public BinaryWriter claimed(MemberMessage.Claimed message) {
-            return head(CLAIMED, message)
-                    .number(message.shard())
-                    .number(message.epoch())
-                    .id(message.owner());
-        }
-
-        @Override
-        public BinaryWriter handOver(MemberMessage.HandOver message) {
-            return head(HAND_OVER, message)
-                    .number(message.shard())
-                    .number(message.epoch())
-                    .id(message.successor());
-        }
-
-        @Override
-        public BinaryWriter handedOver(MemberMessage.HandedOver message) {
-            return head(HANDED_OVER, message)
-                    .number(message.shard())
-                    .optional(message.handed(), MemberMessageCodec::writeHandoverState);
-        }
-
-        @Override
-        public BinaryWriter watching(MemberMessage.Watching message) {
-            return head(WATCHING, message)
-                    .id(message.coordinator())
-                    .list(message.interest().names(), (w, name) -> w.text(name.value()))
-                    .list(message.interest().prefixes(), BinaryWriter::text);
-        }
-
-        @Override
-        public BinaryWriter changed(MemberMessage.Changed message) {
-            return head(CHANGED, message).list(message.changes(), BinaryReplies::writeChange);
-        }
-
-        @Override
-        public BinaryWriter diagnostic(MemberMessage.Diagnostic message) {
-            return head(DIAGNOSTIC, message)
-                    .id(message.sender())
-                    .number(message.number())
-                    .text(message.topic())
-                    .text(message.json());
-        }
-
-        @Override
-        public BinaryWriter handedHistory(MemberMessage.HandedHistory message) {
-            return head(HANDED_HISTORY, message)
-                    .id(message.sender())
-                    .number(message.number())
-                    .bytes(message.piece());
-        }
-
-        @Override
-        public BinaryWriter historyReceipt(MemberMessage.HistoryReceipt message) {
-            return head(HISTORY_RECEIPT, message).number(message.number()).flag(message.taken());
-        }
+    private static BinaryWriter head(BinaryWriter out, int kind, MemberMessage message) {
+        return out.tag(kind).number(message.ringVersion());
     }
 
     private static void writeHandoverState(BinaryWriter out, MemberMessage.HandedOver.HandoverState handed) {

@@ -62,9 +62,9 @@ public final class ShardStateCodec {
      *
      * @param changed the leases that are not the same as before
      */
-    static Buffer encodeChange(ShardState next, Set<GrantId> changed, int format) {
+    static Buffer encodeChange(ShardState next, Set<GrantId> changed) {
         next.verify(changed);
-        BinaryWriter out = BinaryWriter.within(format, 64 + changed.size() * BYTES_PER_LEASE)
+        BinaryWriter out = new BinaryWriter(64 + changed.size() * BYTES_PER_LEASE)
                 .item(next.commitId(), BinaryLocks::writeCommitId)
                 .number(next.lastToken().value());
         ShardChanges.write(out, next, changed);

@@ -57,7 +57,7 @@ public record StoredShard(ShardState state, GrowingBytes value, int snapshotByte
         if (format != format()) {
             return Optional.empty();
         }
-        Buffer change = ShardStateCodec.encodeChange(next, changed, format);
+        Buffer change = ShardStateCodec.encodeChange(next, changed);
         int changes = value.length() - snapshotBytes + change.length();
         if (changes > Math.max(snapshotBytes, MIN_CHANGE_BYTES)) {
             return Optional.empty();

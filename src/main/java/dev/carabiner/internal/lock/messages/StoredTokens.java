@@ -68,6 +68,6 @@ public final class StoredTokens {
         }
         // A change without leases holds only its commit id and the last token.
         ShardState raised = new ShardState(1, Optional.empty(), "", last, Map.of(), Map.of()).raisedTo(base, false);
-        return Optional.of(shard.copy().appendBuffer(ShardStateCodec.encodeChange(raised, Set.of(), format)));
+        return Optional.of(shard.copy().appendBuffer(ShardStateCodec.encodeChange(raised, Set.of())));
     }
 }

@@ -358,7 +358,21 @@ public final class LockMember {
 
     private void onMessage(MemberMessage message) {
         ring.hint(message.ringVersion());
-        message.match(new OnMessage());
+        switch (message) {
+            case MemberMessage.Commands commands -> onCommands(commands);
+            case MemberMessage.Replies replies -> router.outbox().onReplies(replies.items());
+            case MemberMessage.Pushed pushed -> pushed.pushes().forEach(this::onPush);
+            case MemberMessage.Claimed claimed -> onClaimed(claimed);
+            case MemberMessage.HandOver request ->
+                lane(request.shard()).ifPresent(lane -> lane.handOverTo(request.successor(), request.epoch()));
+            case MemberMessage.HandedOver reply ->
+                lane(reply.shard()).ifPresent(lane -> lane.handedOver(reply.handed()));
+            case MemberMessage.Watching watching -> interested.update(watching.coordinator(), watching.interest());
+            case MemberMessage.Changed changed -> changed.changes().forEach(watches::changed);
+            case MemberMessage.Diagnostic diagnostic -> diagnosis.surveys().onMessage(diagnostic);
+            case MemberMessage.HandedHistory history -> diagnosis.handover().onPiece(history);
+            case MemberMessage.HistoryReceipt receipt -> diagnosis.handover().onReceipt(receipt);
+        }
     }
 
     /**
@@ -375,89 +389,27 @@ public final class LockMember {
         }
     }
 
-    /** Handles each kind of message between members. */
-    private final class OnMessage implements MemberMessage.Cases<Boolean> {
-        @Override
-        public Boolean commands(MemberMessage.Commands message) {
-            watermarks.update(message.coordinator(), message.closedBelow());
-            context.onRingVersion(message.ringVersion());
-            Map<Integer, List<LockCommand>> byShard = new LinkedHashMap<>();
-            for (MemberMessage.Commands.ShardCommand asked : message.items()) {
-                asked.request().ifPresent(request -> logContext.arrived(request, asked.shard(), asked.command()));
-                hotLocks.count(asked.command());
-                byShard.computeIfAbsent(asked.shard(), shard -> new ArrayList<>())
-                        .add(asked.command());
-            }
-            byShard.forEach((shard, commands) -> lane(shard).ifPresent(lane -> lane.offer(commands)));
-            return true;
+    private void onCommands(MemberMessage.Commands message) {
+        watermarks.update(message.coordinator(), message.closedBelow());
+        context.onRingVersion(message.ringVersion());
+        Map<Integer, List<LockCommand>> byShard = new LinkedHashMap<>();
+        for (MemberMessage.Commands.ShardCommand asked : message.items()) {
+            asked.request().ifPresent(request -> logContext.arrived(request, asked.shard(), asked.command()));
+            hotLocks.count(asked.command());
+            byShard.computeIfAbsent(asked.shard(), shard -> new ArrayList<>()).add(asked.command());
         }
+        byShard.forEach((shard, commands) -> lane(shard).ifPresent(lane -> lane.offer(commands)));
+    }
 
-        @Override
-        public Boolean replies(MemberMessage.Replies message) {
-            router.outbox().onReplies(message.items());
-            return true;
+    private void onClaimed(MemberMessage.Claimed message) {
+        if (!message.owner().equals(ports.memberId())) {
+            lane(message.shard()).ifPresent(lane -> lane.claimedByOther(message.epoch()));
         }
-
-        @Override
-        public Boolean pushed(MemberMessage.Pushed message) {
-            message.pushes().forEach(push -> push.match(new OnPush()));
-            return true;
-        }
-
-        @Override
-        public Boolean claimed(MemberMessage.Claimed message) {
-            if (!message.owner().equals(ports.memberId())) {
-                lane(message.shard()).ifPresent(lane -> lane.claimedByOther(message.epoch()));
-            }
-            // This reclaim is sent even without waits, so that the reclaim period can end early.
-            coordinator.reclaimer().reclaimWaitsOf(message.owner(), message.shard());
-            watches.sendInterestTo(message.owner());
-            lane(message.shard()).ifPresent(known -> router.onClaimed(message));
-            graces.onClaimed(message.shard());
-            return true;
-        }
-
-        @Override
-        public Boolean handOver(MemberMessage.HandOver message) {
-            lane(message.shard()).ifPresent(lane -> lane.handOverTo(message.successor(), message.epoch()));
-            return true;
-        }
-
-        @Override
-        public Boolean handedOver(MemberMessage.HandedOver message) {
-            lane(message.shard()).ifPresent(lane -> lane.handedOver(message.handed()));
-            return true;
-        }
-
-        @Override
-        public Boolean watching(MemberMessage.Watching message) {
-            interested.update(message.coordinator(), message.interest());
-            return true;
-        }
-
-        @Override
-        public Boolean changed(MemberMessage.Changed message) {
-            message.changes().forEach(watches::changed);
-            return true;
-        }
-
-        @Override
-        public Boolean diagnostic(MemberMessage.Diagnostic message) {
-            diagnosis.surveys().onMessage(message);
-            return true;
-        }
-
-        @Override
-        public Boolean handedHistory(MemberMessage.HandedHistory message) {
-            diagnosis.handover().onPiece(message);
-            return true;
-        }
-
-        @Override
-        public Boolean historyReceipt(MemberMessage.HistoryReceipt message) {
-            diagnosis.handover().onReceipt(message);
-            return true;
-        }
+        // This reclaim is sent even without waits, so that the reclaim period can end early.
+        coordinator.reclaimer().reclaimWaitsOf(message.owner(), message.shard());
+        watches.sendInterestTo(message.owner());
+        lane(message.shard()).ifPresent(known -> router.onClaimed(message));
+        graces.onClaimed(message.shard());
     }
 
     private Optional<ShardLane> lane(int shard) {
@@ -465,24 +417,14 @@ public final class LockMember {
     }
 
     /** Handles what owners push to this member's coordinator. */
-    private final class OnPush implements Push.Cases<Boolean> {
-        @Override
-        public Boolean grantedFromQueue(Push.GrantedFromQueue push) {
-            coordinator.onGrantedFromQueue(push);
-            return true;
-        }
-
-        @Override
-        public Boolean waitEnded(Push.WaitEnded push) {
-            coordinator.onWaitEnded(push);
-            return true;
-        }
-
-        @Override
-        public Boolean leaseLost(Push.LeaseLost push) {
-            LOG.log(Level.DEBUG, "lease {0} was lost: {1}", push.key(), push.loss());
-            subscriptions.lost(push);
-            return true;
+    private void onPush(Push push) {
+        switch (push) {
+            case Push.GrantedFromQueue granted -> coordinator.onGrantedFromQueue(granted);
+            case Push.WaitEnded ended -> coordinator.onWaitEnded(ended);
+            case Push.LeaseLost lost -> {
+                LOG.log(Level.DEBUG, "lease {0} was lost: {1}", lost.key(), lost.loss());
+                subscriptions.lost(lost);
+            }
         }
     }
 }
