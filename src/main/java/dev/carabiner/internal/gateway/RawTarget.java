@@ -1,8 +1,10 @@
 package dev.carabiner.internal.gateway;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.protocol.BadRequests;
-import java.io.ByteArrayOutputStream;
+import java.net.URLDecoder;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -23,6 +25,7 @@ import java.util.regex.Pattern;
  */
 public record RawTarget(List<String> segments, Map<String, String> query) {
     private static final Pattern ABSOLUTE = Pattern.compile("(?i)https?://([^/?]*)(.*)");
+    private static final Pattern BROKEN_ESCAPE = Pattern.compile("%(?!\\p{XDigit}{2})");
 
     public RawTarget {
         segments = List.copyOf(segments);
@@ -87,26 +90,16 @@ public record RawTarget(List<String> segments, Map<String, String> query) {
     }
 
     private static String decode(String field, String raw, Plus plus) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream(raw.length());
-        for (int i = 0; i < raw.length(); i++) {
-            char c = raw.charAt(i);
-            if (c == '%') {
-                int high = i + 2 < raw.length() ? Character.digit(raw.charAt(i + 1), 16) : -1;
-                int low = i + 2 < raw.length() ? Character.digit(raw.charAt(i + 2), 16) : -1;
-                if (high < 0 || low < 0) {
-                    throw BadRequests.of(field, raw, "two hex digits after each %");
-                }
-                bytes.write(high << 4 | low);
-                i += 2;
-            } else if (c > 0xFF) {
-                throw BadRequests.of(field, raw, "bytes");
-            } else {
-                // The HTTP decoder turns each byte into one character, so this also handles UTF-8
-                // that was sent unescaped.
-                bytes.write(c == '+' && plus == Plus.SPACE ? ' ' : c);
-            }
+        // URLDecoder would take a sign for a digit, and replace what is not UTF-8.
+        if (BROKEN_ESCAPE.matcher(raw).find()) {
+            throw BadRequests.of(field, raw, "two hex digits after each %");
         }
-        return JsonText.utf8(bytes.toByteArray())
+        if (raw.chars().anyMatch(c -> c > 0xFF)) {
+            throw BadRequests.of(field, raw, "bytes");
+        }
+        // The HTTP decoder turns each byte into one character, so this also handles UTF-8 that was sent unescaped.
+        String bytes = URLDecoder.decode(plus == Plus.SPACE ? raw : raw.replace("+", "%2B"), ISO_8859_1);
+        return JsonText.utf8(bytes.getBytes(ISO_8859_1))
                 .orElseThrow(() -> BadRequests.of(field, raw, "UTF-8, percent-encoded"));
     }
 }

@@ -86,7 +86,7 @@ public final class BadRequests {
         return printable(value.toString());
     }
 
-    private static boolean prints(int codePoint) {
+    static boolean prints(int codePoint) {
         return switch (Character.getType(codePoint)) {
             case Character.CONTROL,
                     Character.FORMAT,

@@ -19,18 +19,7 @@ public final class LogValues {
 
     private static String plain(String text, int longest) {
         StringBuilder clean = new StringBuilder();
-        text.codePoints().limit(longest).forEach(c -> clean.appendCodePoint(disturbs(c) ? 0xFFFD : c));
+        text.codePoints().limit(longest).forEach(c -> clean.appendCodePoint(BadRequests.prints(c) ? c : 0xFFFD));
         return clean.toString();
-    }
-
-    private static boolean disturbs(int codePoint) {
-        return switch (Character.getType(codePoint)) {
-            case Character.CONTROL,
-                    Character.FORMAT,
-                    Character.SURROGATE,
-                    Character.LINE_SEPARATOR,
-                    Character.PARAGRAPH_SEPARATOR -> true;
-            default -> false;
-        };
     }
 }

@@ -19,15 +19,7 @@ public record RequestId(String text) {
 
     /** Whether this text is a valid id. */
     public static boolean isUsable(String text) {
-        if (text.isEmpty() || text.length() > MAX) {
-            return false;
-        }
-        for (int at = 0; at < text.length(); at++) {
-            if (!isPrintable(text.charAt(at))) {
-                return false;
-            }
-        }
-        return true;
+        return !text.isEmpty() && text.length() <= MAX && text.chars().allMatch(RequestId::isPrintable);
     }
 
     /**
