@@ -1,5 +1,6 @@
 package dev.carabiner.config;
 
+import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -43,9 +44,10 @@ public record TlsFiles(PemFile certificate, PemFile key, Optional<PemFile> autho
         if (contents.size() != files.size()) {
             throw new IllegalArgumentException("contents: " + contents.size() + " (expected: " + files.size() + ")");
         }
+        List<X509Certificate> chain = PemCertificates.chain(certificate, contents.get(0));
         return TlsIdentity.of(
-                PemCertificates.chain(certificate, contents.get(0)),
-                PemKey.parse(key, contents.get(1)),
+                chain,
+                PemKey.parse(key, contents.get(1), chain),
                 authorities.map(file -> PemCertificates.all(file, contents.get(2))),
                 this);
     }

@@ -138,7 +138,7 @@ class TlsFilesTest {
                         leaf(Wish.USUAL).certificate(),
                         leaf(Wish.USUAL.withKeys("RSA")).key(),
                         AUTHORITY.pem()))
-                .hasMessageStartingWith("x.tls.key: own.key (expected: the key of the first");
+                .hasMessageContainingAll("x.tls.key: own.key (expected: ", "of the first certificate");
     }
 
     @Test
