@@ -3,7 +3,6 @@ package dev.carabiner.internal.access;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.config.AuthOptions;
-import dev.carabiner.internal.vertx.FilesInUse;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Instant;
@@ -54,13 +53,7 @@ public sealed interface Authenticator permits OpenAuthenticator, TokenAuthentica
     static Future<Authenticator> open(Vertx vertx, AuthOptions options) {
         return switch (options.mode()) {
             case NONE -> Future.succeededFuture(new OpenAuthenticator());
-            case TOKENS ->
-                WatchedFile.open(vertx, "auth.tokens", options.tokens().orElseThrow(), text -> {
-                            TokenFile file = TokenFile.parse(text);
-                            new FilesInUse(vertx).setTokenDigest(file.digest());
-                            return file;
-                        })
-                        .map(TokenAuthenticator::new);
+            case TOKENS -> TokenAuthenticator.open(vertx, options.tokens().orElseThrow());
             case JWT -> JwtAuthenticator.open(vertx, options.jwt().orElseThrow(), FetchedKeys.Times.USUAL);
         };
     }

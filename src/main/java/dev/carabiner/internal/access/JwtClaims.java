@@ -39,7 +39,8 @@ final class JwtClaims {
     private static Scopes configured(String subject, List<String> scopes) {
         try {
             var _ = Subject.requireOutside(subject);
-            return new Scopes(scopes.stream().map(Scope::parse).toList());
+            return new Scopes(
+                    scopes.stream().map(Scope::requireLiteral).map(Scope::parse).toList());
         } catch (IllegalArgumentException unfit) {
             throw new IllegalArgumentException(
                     "auth.jwt.subjects: " + BadRequests.printable(subject) + ": " + unfit.getMessage(), unfit);

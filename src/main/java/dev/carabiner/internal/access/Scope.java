@@ -4,6 +4,7 @@ import dev.carabiner.internal.values.LockName;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -15,6 +16,10 @@ import java.util.stream.Collectors;
 public record Scope(Right right, String prefix) {
     static final String EXPECTED = "lock:read, lock:read:PREFIX, lock:write, lock:write:PREFIX, ring:read, entity:send,"
             + " entity:send:PREFIX, counter:read, counter:read:PREFIX, counter:write, counter:write:PREFIX or admin";
+
+    /** Finds the gap before a further scope. A name such as {@code a,b} may have a comma too. */
+    private static final Pattern JOINT = Pattern.compile(
+            "(?i)[,; ](?=(?:(?:lock|counter):(?:read|write)|ring:read|entity:send|admin)(?:[:,; ]|$))|,$");
 
     public Scope {
         if (!right.isOnNames() && !prefix.isEmpty()) {
@@ -67,6 +72,34 @@ public record Scope(Right right, String prefix) {
         return read(text)
                 .orElseThrow(
                         () -> new IllegalArgumentException("scope: " + shown(text) + " (expected: " + EXPECTED + ")"));
+    }
+
+    /**
+     * Says what was probably meant by a scope that is written as a pattern or a list. Such a scope
+     * keeps its literal meaning where it is stored already, or where an issuer has signed it.
+     */
+    static Optional<String> misspelling(String text) {
+        String meant;
+        if (JOINT.matcher(text).find()) {
+            meant = "one scope; give each separately: "
+                    + JOINT.splitAsStream(text)
+                            .map(part -> shown(part.replaceFirst("[,; ]$", "")))
+                            .collect(Collectors.joining(" and "));
+        } else if (text.contains("*")) {
+            meant = "a prefix without *, such as " + shown(text.replaceFirst("(?s)(?:(?<=read|write|send):)?\\*.*", ""))
+                    + "; it covers every name that begins with it";
+        } else {
+            return Optional.empty();
+        }
+        return Optional.of("scope: " + shown(text) + " (expected: " + meant + ")");
+    }
+
+    /** Returns the text of a scope that is being granted now, unless it has a {@link #misspelling}. */
+    static String requireLiteral(String text) {
+        misspelling(text).ifPresent(message -> {
+            throw new IllegalArgumentException(message);
+        });
+        return text;
     }
 
     private static String shown(String text) {

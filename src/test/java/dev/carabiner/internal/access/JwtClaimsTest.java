@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.config.AuthOptions.Jwt;
+import dev.carabiner.config.CarabinerOptions;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -203,5 +204,22 @@ class JwtClaimsTest {
 
     private static Caller caller(JsonObject claims) {
         return new JwtClaims(WANTED).caller(claims, NOW, "here");
+    }
+
+    @Test
+    void new_subjectWithAPatternAsItsScope_isRefused() {
+        Jwt options = CarabinerOptions.defaults()
+                .with(Map.of(
+                        "auth.mode", "jwt",
+                        "auth.jwt.keys", "keys",
+                        "auth.jwt.issuer", "issuer",
+                        "auth.jwt.audience", "carabiner",
+                        "auth.jwt.subjects", "shop=lock:write:orders/*"))
+                .auth()
+                .jwt()
+                .orElseThrow();
+
+        assertThatThrownBy(() -> new JwtClaims(options))
+                .hasMessageStartingWith("auth.jwt.subjects: shop: scope: lock:write:orders/* (expected: a prefix");
     }
 }
