@@ -4,6 +4,7 @@ import dev.carabiner.internal.base.text.FileText;
 import dev.carabiner.internal.base.text.PlatformText;
 import dev.carabiner.internal.base.text.YamlText;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.util.Arrays;
 import java.util.EnumMap;
@@ -35,17 +36,24 @@ final class OptionsFile {
 
     static Map<OptionKey, Settings.Text> read(String name) {
         OptionsFile file = new OptionsFile(name);
-        file.load().ifPresent(root -> file.readSection("", root));
+        file.parse(file.readText()).ifPresent(root -> file.readSection("", root));
         return file.texts;
     }
 
-    private Optional<Node> load() {
-        String text = "";
-        try {
-            text = FileText.of(Files.readAllBytes(PlatformText.path(name))).text();
-            return YamlText.parse(name, text);
+    private String readText() {
+        // The file is read once, so it may be a pipe.
+        try (InputStream in = Files.newInputStream(PlatformText.path(name))) {
+            return FileText.read(in).text();
         } catch (IOException unreadable) {
             throw new InvalidOptionException("config: " + name + " (expected: a readable file)", unreadable);
+        } catch (IllegalArgumentException unfit) {
+            throw new InvalidOptionException("config: " + name + ": " + unfit.getMessage(), unfit);
+        }
+    }
+
+    private Optional<Node> parse(String text) {
+        try {
+            return YamlText.parse(name, text);
         } catch (YamlEngineException | IllegalArgumentException malformed) {
             if (malformed instanceof MarkedYamlEngineException marked && Settings.mayHoldSecret(text)) {
                 // The message of the parser quotes the file.
@@ -125,11 +133,11 @@ final class OptionsFile {
 
     /** Returns the known keys of the nearest section that exists. */
     private static String knownKeys(String key) {
-        String section = key;
-        while (!section.isEmpty() && !isSection(section)) {
-            section = section.substring(0, Math.max(0, section.lastIndexOf('.')));
+        int end = 0;
+        for (int dot = key.indexOf('.'); dot >= 0 && isSection(key.substring(0, dot)); dot = key.indexOf('.', end)) {
+            end = dot + 1;
         }
-        String prefix = section.isEmpty() ? "" : section + ".";
+        String prefix = key.substring(0, end);
         return Arrays.stream(OptionKey.values())
                 .filter(option -> !option.isFlagOnly() && startsWith(option, prefix))
                 .map(OptionKey::path)

@@ -58,7 +58,11 @@ public final class RemoteOptions {
 
         private InputStream open() throws IOException {
             if (!text.startsWith(CLASS_PATH)) {
-                return Files.newInputStream(Path.of(text.replaceFirst("^file:", "")));
+                Path file = Path.of(text.replaceFirst("^file:", ""));
+                if (Files.exists(file) && !Files.isRegularFile(file)) {
+                    throw shown().refused("a regular file"); // A pipe would block the second read.
+                }
+                return Files.newInputStream(file);
             }
             ClassLoader loader = Objects.requireNonNullElse(
                     Thread.currentThread().getContextClassLoader(), Pem.class.getClassLoader());

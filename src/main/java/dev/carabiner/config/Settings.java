@@ -27,12 +27,15 @@ import java.util.stream.Collectors;
 final class Settings {
     static final String NOT_SHOWN = "(not shown)";
 
-    private static final Pattern SECRET_KEY = Pattern.compile("(?im)^[^#\\n]*(credential|private key)|\\Aremote");
+    private static final Pattern SECRET_KEY = Pattern.compile("(?im)^[^#\\v]*(credential|private key)|\\Aremote");
     private static final String PRINTABLE = "printable ASCII without spaces";
     private static final String NONE = "none";
 
     /** Helm writes a million as {@code 1e+06}, and Jinja the result of a division as {@code 4.0}. */
     private static final Pattern WHOLE_FLOAT = Pattern.compile("\\d{1,10}\\.0|\\d(?:\\.\\d{1,9})?[eE]\\+0?\\d");
+
+    /** Finds, in one name of a path, what a shell, Kubernetes, a template, Windows or systemd would replace. */
+    private static final Pattern VARIABLE = Pattern.compile("\\$[A-Za-z_{(]|\\{\\{|^%[A-Za-z_]\\w*+%|^%[A-Za-z]$");
 
     private final Map<OptionKey, Text> texts;
     private final List<String> ignored;
@@ -56,7 +59,7 @@ final class Settings {
         Map<OptionKey, Text> texts = new EnumMap<>(OptionKey.class);
         String file = withoutLineBreak(flags.getOrDefault("config", environment.getOrDefault("CARABINER_CONFIG", "")));
         if (!Words.isNothing(file)) {
-            texts.putAll(read(file));
+            texts.putAll(OptionsFile.read(file));
         }
         List<String> ignored = new ArrayList<>();
         for (OptionKey key : OptionKey.values()) {
@@ -92,17 +95,6 @@ final class Settings {
     static boolean leavesUnset(OptionKey key, String text) {
         boolean knowsNone = key == OptionKey.HTTP_PORT || key == OptionKey.LIMITS_RATE || key == OptionKey.AUTH_MODE;
         return Words.isNothing(text.strip()) && !(knowsNone && text.strip().equalsIgnoreCase(NONE));
-    }
-
-    /** Only a file needs the YAML parser, so an application without a file need not declare it. */
-    private static Map<OptionKey, Text> read(String file) {
-        try {
-            return OptionsFile.read(file);
-        } catch (NoClassDefFoundError missing) {
-            throw new InvalidOptionException(
-                    "config: " + file + " (expected: org.snakeyaml:snakeyaml-engine on the class path, to read it)",
-                    missing);
-        }
     }
 
     /** Returns these settings, overridden by the given ones. */
@@ -261,7 +253,16 @@ final class Settings {
     private Path path(OptionKey key, String expected) {
         boolean known = PlatformText.isKeptByTheJdk(text(key));
         String hint = known ? expected : "only characters that the locale has; set LC_ALL=C.UTF-8";
-        return read(key, hint, stripped -> atHome(Path.of(withoutLineBreak(written(key)))));
+        Path path = read(key, hint, stripped -> atHome(Path.of(withoutLineBreak(written(key)))));
+        // A folder with such a name stays in use if it exists, because it may hold data.
+        for (Path part = path; part != null && !Files.exists(part); part = part.getParent()) {
+            String name = String.valueOf(part.getFileName());
+            if (VARIABLE.matcher(name).find() || (part.getParent() == null && name.startsWith("~"))) {
+                throw refused(
+                        key, expected + ", with " + name + " written out; only ~/ is expanded, to the home directory");
+            }
+        }
+        return path;
     }
 
     /** No shell expands {@code ~} in a file. If the literal path exists, it stays in use, because it may hold data. */
@@ -273,7 +274,7 @@ final class Settings {
 
     /** The name of a file may end in a space, so this strips less than {@link #text}. */
     private static String withoutLineBreak(String path) {
-        return path.replaceFirst("[\\r\\n]+$", "");
+        return path.replaceFirst("(?<![\\r\\n])[\\r\\n]++$", "");
     }
 
     int integer(OptionKey key, int min, int max) {

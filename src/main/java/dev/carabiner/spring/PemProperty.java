@@ -13,8 +13,6 @@ import org.springframework.util.ClassUtils;
 
 /** A property that has PEM text, or the path or {@code classpath:} location of a PEM file. */
 record PemProperty(String name, String value, ResourceLoader resources) {
-    private static final int BYTES_LIMIT = 1 << 20;
-
     /** Keeps the class loader of this thread, because a thread of the client reads the file again. */
     PemProperty(String name, String value) {
         this(name, value, ApplicationResourceLoader.get(ClassUtils.getDefaultClassLoader()));
@@ -37,7 +35,8 @@ record PemProperty(String name, String value, ResourceLoader resources) {
             // A key in another encoding would be taken for a path, so neither it nor the cause is shown.
             String shown = name.equals("cacert") && !PemBlock.beginsIn(value) ? value : "(not shown)";
             throw new IllegalArgumentException(ClientProperties.PREFIX + "." + name + ": " + shown
-                    + " (expected: the path or classpath: location of a readable PEM file with " + wanted + ")"
+                    + " (expected: the path or classpath: location of a readable PEM file with " + wanted
+                    + ", of at most 1MiB)"
                     + (unusable instanceof IOException
                             ? ": " + unusable.getClass().getSimpleName()
                             : ""));
@@ -46,7 +45,7 @@ record PemProperty(String name, String value, ResourceLoader resources) {
 
     private String readFile() throws IOException {
         try (InputStream file = resources.getResource(value.strip()).getInputStream()) {
-            return FileText.of(file.readNBytes(BYTES_LIMIT)).text();
+            return FileText.read(file).text();
         }
     }
 

@@ -38,8 +38,8 @@ final class ConsumersIT {
     void client_withNothingButCarabiner_locksAtAnEmbeddedMember() throws Exception {
         assertThat(ConsumerProcess.libraries("client"))
                 .extracting(jar -> Path.of(jar).getFileName().toString())
-                .allMatch(jar ->
-                        jar.matches("(carabiner|hash4j|microraft|pcollections|slf4j-api|vertx-core|netty|jackson)-.*"));
+                .allMatch(jar -> jar.matches(
+                        "(carabiner|hash4j|microraft|pcollections|slf4j-api|snakeyaml|vertx-core|netty|jackson)-.*"));
 
         try (ConsumerProcess member =
                 ConsumerProcess.start(logs, List.of("member"), joining(firstPort), "app.Member")) {

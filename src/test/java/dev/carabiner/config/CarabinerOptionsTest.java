@@ -6,10 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.carabiner.internal.base.text.DurationText;
 import java.io.IOException;
 import java.lang.reflect.Field;
-import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -256,7 +253,7 @@ class CarabinerOptionsTest {
                     'insecure: true'                | insecure: true (expected: a known key: name, zone
                     'http: {tls: {cert: a}}'        | http.tls.cert: a (expected: a known key: http.tls.certificate
                     'http: {names: [[a]]}'          | http.names: a list (expected: a list of words)
-                    'a: &x {b: *x}'                 | a: a section (expected: a known key
+                    'a: &x {b: *x}'                 | line 1: beyond a limit
                     '{http.port: 1, http: {port: 2}}' | http.port: 2 (expected: each key once)
                     'auth: {mode: basic}'           | auth.mode: basic (expected: none, tokens, jwt)
                     'name: a b'                | name: a b (expected: 1 to 128 characters of printable
@@ -285,21 +282,6 @@ class CarabinerOptionsTest {
         assertThatThrownBy(() -> CarabinerOptions.load(Map.of(), Map.of("config", missing.toString())))
                 .isInstanceOf(InvalidOptionException.class)
                 .hasMessage("config: " + missing + " (expected: a readable file)");
-    }
-
-    @Test
-    void load_aFileWithoutTheYamlParser_namesTheLibraryToDeclare() throws Exception {
-        URL classes =
-                CarabinerOptions.class.getProtectionDomain().getCodeSource().getLocation();
-        try (URLClassLoader bare = new URLClassLoader(new URL[] {classes}, ClassLoader.getPlatformClassLoader())) {
-            Method load = bare.loadClass(CarabinerOptions.class.getName()).getMethod("load", Map.class, Map.class);
-
-            assertThatThrownBy(() -> load.invoke(null, Map.of("CARABINER_CONFIG", "member.yaml"), Map.of()))
-                    .hasRootCauseInstanceOf(ClassNotFoundException.class)
-                    .cause()
-                    .hasMessage("config: member.yaml (expected: org.snakeyaml:snakeyaml-engine on the class path,"
-                            + " to read it)");
-        }
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -178,7 +179,48 @@ class WrittenSettingsTest {
     @Test
     void path_beginningWithATilde_isInTheHomeDirectory() throws IOException {
         assertThat(fromFile("data.dir: ~/locks").dataDir()).contains(Path.of(System.getProperty("user.home"), "locks"));
-        assertThat(fromFile("data.dir: ~locks/~").dataDir()).contains(Path.of("~locks/~"));
+        assertThat(fromFile("data.dir: locks/~").dataDir()).contains(Path.of("locks/~"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"$HOME/locks", "/srv/${NAME}", "/srv/m-$(POD)/a", "~bob/locks", "%APPDATA%/a", "%S/a", "/{{ a }}"
+            })
+    void path_withAVariable_isRefused(String path) {
+        assertThatThrownBy(() -> fromFile("data.dir: '" + path + "'"))
+                .hasMessageStartingWith("data.dir: " + path + " (expected: the path of a directory, with ")
+                .hasMessageContaining("only ~/ is expanded");
+        assertThatThrownBy(() -> DEFAULTS.with(Map.of("auth.mode", "tokens", "auth.tokens", path)))
+                .hasMessageStartingWith("auth.tokens: " + path + " (expected: the path of a file, with ");
+    }
+
+    @Test
+    void path_withAVariableAsTheNameOfAFolderThatExists_staysInUse() throws IOException {
+        Path stored = Files.createDirectories(folder.resolve("$HOME/locks"));
+
+        assertThat(fromFile("data.dir: " + stored).dataDir()).contains(stored);
+    }
+
+    @Test
+    void file_beyondALimit_isRefusedByName() {
+        String bomb = "zone: &a " + "x".repeat(10_000) + "\nhttp.names: [" + "*a,".repeat(500) + "]";
+
+        assertThatThrownBy(() -> fromFile("{a: ".repeat(20_000)))
+                .hasMessageContainingAll("carabiner.yaml", "16 levels");
+        assertThatThrownBy(() -> fromFile(bomb)).hasMessageContainingAll("carabiner.yaml", "4000000 characters");
+        assertThatThrownBy(() -> CarabinerOptions.load(Map.of(), Map.of("config", "/dev/zero")))
+                .hasMessage("config: /dev/zero: too large (expected: a file of at most 1048576 bytes)");
+    }
+
+    @Test
+    @Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void file_withLongRunsOfOneCharacter_isJudgedQuickly() {
+        for (String text : List.of(
+                "\r".repeat(300_000) + "]",
+                "? " + "a.".repeat(300_000),
+                "data.dir: \"$A" + "\\n".repeat(300_000) + "\\0\"")) {
+            assertThatThrownBy(() -> fromFile(text)).isInstanceOf(InvalidOptionException.class);
+        }
     }
 
     @ParameterizedTest

@@ -34,7 +34,8 @@ public final class NewToken {
             throw new IllegalArgumentException("scope: none (expected: at least one of " + Scope.EXPECTED + ")");
         }
         String token = ApiToken.generate(new SecureRandom());
-        Scopes granted = new Scopes(scopes.stream().map(TokenFile::scope).toList());
+        Scopes granted = new Scopes(
+                scopes.stream().map(Scope::requireLiteral).map(TokenFile::scope).toList());
         return new NewToken(
                 token, new TokenEntry(Subject.requireOutside(subject), ApiToken.hash(token), granted, expires));
     }
@@ -63,8 +64,13 @@ public final class NewToken {
             // The file lock makes concurrent token commands take turns. It covers a byte beyond the
             // content, because Windows would not let members read a locked range.
             var _ = channel.lock(Long.MAX_VALUE - 1, 1, false);
-            byte[] before = fitting(Channels.newInputStream(channel).readNBytes(TokenFile.MAX_BYTES + 1));
-            byte[] after = fitting(TokenFileEdit.add(FileText.of(before), entry).bytes());
+            FileText text = FileText.read(Channels.newInputStream(channel));
+            byte[] before = text.bytes();
+            byte[] after = TokenFileEdit.add(text, entry).bytes();
+            if (after.length > FileText.BYTES_LIMIT) {
+                throw new IllegalArgumentException(
+                        "too large (expected: at most " + FileText.BYTES_LIMIT + " bytes, with the new entry)");
+            }
             // The file only grows, and in one write: members may read it at any moment.
             int same = Arrays.mismatch(before, after);
             channel.position(same);
@@ -72,13 +78,5 @@ public final class NewToken {
                 channel.write(rest);
             }
         }
-    }
-
-    private static byte[] fitting(byte[] content) {
-        if (content.length > TokenFile.MAX_BYTES) {
-            throw new IllegalArgumentException(
-                    "too large (expected: at most " + TokenFile.MAX_BYTES + " bytes, with the new entry)");
-        }
-        return content;
     }
 }

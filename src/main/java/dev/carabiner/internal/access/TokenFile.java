@@ -3,7 +3,9 @@ package dev.carabiner.internal.access;
 import dev.carabiner.internal.base.text.FileText;
 import dev.carabiner.internal.base.text.YamlText;
 import dev.carabiner.internal.protocol.BadRequests;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -33,12 +35,6 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
  * would refuse the file after its last token is deleted, and keep that token in force.
  */
 public final class TokenFile {
-    /**
-     * The longest file, in bytes: room for some thousand tokens. Larger installations should use an
-     * issuer and JWT.
-     */
-    static final int MAX_BYTES = 1 << 20;
-
     private static final int MAX_SCOPES = 100;
     private static final Pattern RIGHT = Pattern.compile("^[A-Za-z]+(?::[A-Za-z]+)?");
 
@@ -52,8 +48,8 @@ public final class TokenFile {
      *
      * @throws IllegalArgumentException if a member could not use the file
      */
-    public static Map<String, String> subjects(byte[] content) {
-        return parse(FileText.of(content).text()).entries.stream()
+    public static Map<String, String> subjects(Path file) throws IOException {
+        return parse(FileText.read(file).text()).entries.stream()
                 .collect(Collectors.toMap(TokenEntry::hash, TokenEntry::subject));
     }
 
@@ -80,21 +76,13 @@ public final class TokenFile {
         try {
             return YamlText.parse("the file", text);
         } catch (YamlEngineException malformed) {
+            // Only the line number: the rest of the parser's message quotes the file, which may contain a token.
+            String line =
+                    malformed instanceof MarkedYamlEngineException marked ? YamlText.line(marked.getProblemMark()) : "";
             throw new IllegalArgumentException(
-                    place(malformed) + "not YAML (expected: YAML indented with spaces, or JSON)", malformed);
+                    line + "not YAML (expected: YAML indented with spaces, or JSON; UTF-16 needs a byte order mark)",
+                    malformed);
         }
-    }
-
-    /**
-     * Only the line number: the rest of the parser's message quotes the file, which may
-     * contain a token.
-     */
-    private static String place(YamlEngineException malformed) {
-        return malformed instanceof MarkedYamlEngineException marked
-                ? marked.getProblemMark()
-                        .map(mark -> "line " + (mark.getLine() + 1) + ": ")
-                        .orElse("")
-                : "";
     }
 
     private void readAll(Node root) {

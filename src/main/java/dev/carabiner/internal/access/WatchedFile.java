@@ -3,9 +3,7 @@ package dev.carabiner.internal.access;
 import dev.carabiner.internal.base.text.FileText;
 import dev.carabiner.internal.vertx.UnusableFiles;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.file.FileProps;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
@@ -24,7 +22,7 @@ final class WatchedFile<T> {
 
     private static final Logger LOG = System.getLogger(WatchedFile.class.getName());
 
-    private final UnusableFiles unusableFiles;
+    private final Vertx vertx;
     private final Source source;
     private final Function<String, T> parser;
 
@@ -43,7 +41,7 @@ final class WatchedFile<T> {
     record Source(String key, String place, Supplier<Future<String>> reader) {}
 
     private WatchedFile(Vertx vertx, Source source, Function<String, T> parser, String seen) {
-        this.unusableFiles = UnusableFiles.of(vertx);
+        this.vertx = vertx;
         this.source = source;
         this.parser = parser;
         this.seen = seen;
@@ -55,7 +53,7 @@ final class WatchedFile<T> {
      * of the context.
      *
      * @param key the setting that names the file
-     * @param parser throws {@link IllegalArgumentException} for content that cannot be used
+     * @param parser runs on a worker, and throws {@link IllegalArgumentException} for content that cannot be used
      */
     static <T> Future<WatchedFile<T>> open(Vertx vertx, String key, Path path, Function<String, T> parser) {
         return open(vertx, new Source(key, path.toString(), () -> read(vertx, path)), parser)
@@ -68,27 +66,14 @@ final class WatchedFile<T> {
     static <T> Future<WatchedFile<T>> open(Vertx vertx, Source source, Function<String, T> parser) {
         return source.reader()
                 .get()
-                .map(text -> new WatchedFile<>(vertx, source, parser, text))
+                .compose(text -> vertx.executeBlocking(() -> new WatchedFile<>(vertx, source, parser, text), false))
                 .recover(unusable -> Future.failedFuture(new IllegalArgumentException(
                         source.key() + ": " + source.place() + " cannot be used: " + reason(unusable), unusable)));
     }
 
     /** Reads the text of a file of this host, in UTF-8 or UTF-16. */
     static Future<String> read(Vertx vertx, Path path) {
-        // Check the size first: a path given by mistake may lead to a file of any size.
-        return vertx.fileSystem()
-                .props(path.toString())
-                .compose(WatchedFile::check)
-                .compose(fits -> vertx.fileSystem().readFile(path.toString()))
-                .map(bytes -> FileText.of(bytes.getBytes()).text());
-    }
-
-    private static Future<Void> check(FileProps props) {
-        if (!props.isRegularFile() || props.size() > TokenFile.MAX_BYTES) {
-            return Future.failedFuture(new IllegalArgumentException("no file, or " + props.size()
-                    + " bytes (expected: a file of at most " + TokenFile.MAX_BYTES + " bytes)"));
-        }
-        return Future.succeededFuture();
+        return vertx.executeBlocking(() -> FileText.read(path).text(), false);
     }
 
     /** The content as of the last time the file could be used. */
@@ -107,48 +92,46 @@ final class WatchedFile<T> {
 
     /** Reads the file again and takes over changes, or joins the read in progress. Never fails. */
     Future<Void> refresh() {
-        if (isBeingRead()) {
-            return reading;
+        if (!isBeingRead()) {
+            // Each step runs within the chain, which turns even an Error into a failure.
+            reading = Future.succeededFuture()
+                    .compose(_ -> source.reader().get())
+                    .compose(this::parse)
+                    .andThen(read -> {
+                        if (read.failed()) {
+                            complain(reason(read.cause()));
+                        }
+                    })
+                    .otherwiseEmpty();
         }
-        Promise<Void> done = Promise.promise();
-        reading = done.future();
-        source.reader().get().onComplete(read -> {
-            if (read.failed()) {
-                complain(reason(read.cause()));
-            } else {
-                take(read.result());
-            }
-            done.complete();
-        });
-        return done.future();
+        return reading;
     }
 
-    private void take(String text) {
+    private Future<Void> parse(String text) {
+        return text.equals(seen) && isUsable()
+                ? Future.succeededFuture()
+                : vertx.executeBlocking(() -> parser.apply(text), false).compose(parsed -> take(text, parsed));
+    }
+
+    private Future<Void> take(String text, T parsed) {
         boolean changed = !text.equals(seen);
-        if (!changed && isUsable()) {
-            return;
-        }
-        try {
-            value = parser.apply(text);
-        } catch (RuntimeException unusable) {
-            complain(reason(unusable));
-            return;
-        }
+        value = parsed;
         seen = text;
         problem = "";
-        unusableFiles.remove(source.key());
+        UnusableFiles.of(vertx).remove(source.key());
         LOG.log(
                 Level.INFO,
                 "{0}: {1} {2}",
                 source.key(),
                 source.place(),
                 changed ? "has changed and was reloaded" : "is usable again");
+        return Future.succeededFuture();
     }
 
     private void complain(String now) {
         if (!now.equals(problem)) {
             problem = now;
-            unusableFiles.add(source.key());
+            UnusableFiles.of(vertx).add(source.key());
             LOG.log(
                     Level.WARNING,
                     "{0}: {1} cannot be used; its previous contents stay in effect: {2}",

@@ -1,25 +1,25 @@
 package dev.carabiner.internal.tls;
 
-import dev.carabiner.config.InvalidOptionException;
 import dev.carabiner.config.PemFile;
 import dev.carabiner.config.TlsFiles;
 import dev.carabiner.config.TlsIdentity;
+import dev.carabiner.internal.base.text.FileText;
 import dev.carabiner.internal.protocol.CertificateDocument;
 import dev.carabiner.internal.vertx.FilesInUse;
 import dev.carabiner.internal.vertx.UnusableFiles;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -87,36 +87,33 @@ public final class CertificateWatch {
             return;
         }
         looking = true;
-        read().compose(this::take)
+        vertx.executeBlocking(
+                        () -> files.all().stream().map(CertificateWatch::read).toList(), false)
+                .compose(this::take)
                 .onSuccess(changed -> recover())
                 .onFailure(this::tell)
                 .onComplete(done -> looking = false);
     }
 
-    private Future<List<byte[]>> read() {
-        List<Future<Buffer>> reading = new ArrayList<>();
-        for (PemFile file : files.all()) {
-            reading.add(vertx.fileSystem()
-                    .readFile(file.path().toString())
-                    .recover(gone -> Future.failedFuture(file.unreadable(gone))));
+    private static byte[] read(PemFile file) {
+        try {
+            return FileText.read(file.path()).bytes();
+        } catch (IOException gone) {
+            throw file.unreadable(gone);
+        } catch (IllegalArgumentException unfit) {
+            throw new IllegalArgumentException(file.key() + ": " + file.path() + ": " + unfit.getMessage(), unfit);
         }
-        return Future.all(reading)
-                .map(read -> reading.stream()
-                        .map(buffer -> buffer.result().getBytes())
-                        .toList());
     }
 
     private Future<?> take(List<byte[]> contents) {
-        return isTaken(contents) ? Future.succeededFuture() : judge(contents).map(usable -> taken = contents);
+        return isTaken(contents)
+                ? Future.succeededFuture()
+                : vertx.executeBlocking(() -> files.parse(contents), false)
+                        .compose(this::use)
+                        .map(_ -> taken = contents);
     }
 
-    private Future<?> judge(List<byte[]> contents) {
-        TlsIdentity fresh;
-        try {
-            fresh = files.parse(contents);
-        } catch (InvalidOptionException unusable) {
-            return Future.failedFuture(unusable);
-        }
+    private Future<?> use(TlsIdentity fresh) {
         if (fresh.isSameAs(identity)) {
             return Future.succeededFuture();
         }
@@ -156,7 +153,7 @@ public final class CertificateWatch {
     }
 
     private void tell(Throwable cause) {
-        String text = String.valueOf(cause.getMessage());
+        String text = Objects.requireNonNullElse(cause.getMessage(), cause.toString());
         if (!problem.equals(Optional.of(text))) {
             recover();
             problem = Optional.of(text);

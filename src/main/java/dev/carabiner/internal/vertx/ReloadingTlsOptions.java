@@ -2,10 +2,17 @@ package dev.carabiner.internal.vertx;
 
 import io.vertx.core.Vertx;
 import io.vertx.core.net.KeyCertOptions;
+import io.vertx.core.net.PemKeyCertOptions;
+import io.vertx.core.net.PemTrustOptions;
 import io.vertx.core.net.TrustOptions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
@@ -16,6 +23,7 @@ import javax.net.ssl.TrustManagerFactory;
  */
 public final class ReloadingTlsOptions {
     private static final System.Logger LOG = System.getLogger(ReloadingTlsOptions.class.getName());
+    private static final int BYTES_LIMIT = 1 << 20;
 
     private ReloadingTlsOptions() {}
 
@@ -96,6 +104,7 @@ public final class ReloadingTlsOptions {
         private final Supplier<O> reader;
         private final AtomicBoolean warned = new AtomicBoolean();
         private volatile O lastUsable;
+        private volatile boolean loaded;
 
         Source(Supplier<O> reader) {
             this.reader = reader;
@@ -105,12 +114,13 @@ public final class ReloadingTlsOptions {
         <F> F load(Loader<O, F> loader) throws Exception {
             try {
                 O current = reader.get();
-                F factory = loader.load(current);
+                F factory = loader.load(withSmallFiles(current));
                 lastUsable = current;
+                loaded = true;
                 warned.set(false);
                 return factory;
             } catch (Exception unusable) {
-                F factory = loader.load(lastUsable);
+                F factory = loader.load(loaded ? lastUsable : withSmallFiles(lastUsable));
                 if (warned.compareAndSet(false, true)) {
                     LOG.log(
                             System.Logger.Level.WARNING,
@@ -120,5 +130,22 @@ public final class ReloadingTlsOptions {
                 return factory;
             }
         }
+    }
+
+    /** Vert.x would read a file of any size, and wait for a pipe. It finds the absent ones on the class path. */
+    private static <O> O withSmallFiles(O options) throws IOException {
+        List<String> names = switch (options) {
+            case PemTrustOptions pem -> pem.getCertPaths();
+            case PemKeyCertOptions pem ->
+                Stream.concat(pem.getCertPaths().stream(), pem.getKeyPaths().stream())
+                        .toList();
+            default -> List.of();
+        };
+        for (Path file : names.stream().map(Path::of).filter(Files::exists).toList()) {
+            if (!Files.isRegularFile(file) || Files.size(file) > BYTES_LIMIT) {
+                throw new IOException(file + " (expected: a regular file of at most " + BYTES_LIMIT + " bytes)");
+            }
+        }
+        return options;
     }
 }

@@ -83,7 +83,7 @@ class TokenFileEditTest {
 
     @Test
     void addTo_aFileThatWouldGrowTooLargeForMembers_changesNothing(@TempDir Path directory) throws IOException {
-        String text = "tokens:\n#" + "ü".repeat(TokenFile.MAX_BYTES / 2 - 10);
+        String text = "tokens:\n#" + "ü".repeat(FileText.BYTES_LIMIT / 2 - 10);
         Path path = Files.writeString(directory.resolve("tokens.yaml"), text);
         long size = Files.size(path);
         NewToken made = NewToken.of("billing", List.of("lock:write"), Optional.empty());

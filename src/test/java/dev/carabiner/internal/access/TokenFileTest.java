@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -181,5 +183,68 @@ class TokenFileTest {
 
     private static String entry(String subject, String hash) {
         return "- subject: " + subject + "\n  hash: " + hash + "\n  scopes: [admin]\n";
+    }
+
+    @Test
+    void parse_beyondALimit_isRefusedWithThatLimit() {
+        String scopes = "- {subject: a, hash: " + HASH + ", scopes: &s ["
+                + ("lock:read:" + "x".repeat(500) + ",").repeat(100) + "]}\n";
+        String aliases = IntStream.range(0, 5_000)
+                .mapToObj("- {subject: a, hash: 'sha256:%016x%<048x', scopes: *s}\n"::formatted)
+                .collect(Collectors.joining());
+
+        assertThatThrownBy(() -> TokenFile.parse("[".repeat(20_000)))
+                .hasMessage("line 1: beyond a limit (expected: at most 16 levels)");
+        assertThatThrownBy(() -> TokenFile.parse("tokens: [" + "~,".repeat(100_000) + "]"))
+                .hasMessageContaining("at most 100000 keys and values");
+        assertThatThrownBy(() -> TokenFile.parse("tokens:\n" + scopes + aliases))
+                .hasMessageContaining("at most 4000000 characters");
+        assertThatThrownBy(
+                        () -> TokenFile.parse("%TAG !a! " + "x".repeat(10_000) + "\n---\n" + "- !a!b c\n".repeat(500)))
+                .hasMessageContaining("at most 4000000 characters");
+        assertThatThrownBy(() -> TokenFile.parse("tokens: \"\\UFFFFFFFF\"")).hasMessageStartingWith("not YAML");
+        assertThatThrownBy(() -> TokenFile.parse("tokens: &all [*all]"))
+                .hasMessageContaining("at most 4000000 characters");
+    }
+
+    @Test
+    void parse_largestFileWithAnAliasInEachEntry_hasAllTokens() {
+        String first =
+                "tokens:\n- {subject: a, hash: " + HASH + ", scopes: &s [" + "lock:write:orders/,".repeat(10) + "]}\n";
+        String others = IntStream.range(0, 9_000)
+                .mapToObj("- {subject: a, hash: 'sha256:%016x%<048x', scopes: *s}\n"::formatted)
+                .collect(Collectors.joining());
+
+        assertThat(TokenFile.parse(first + others).size()).isEqualTo(9_001);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            lock:write:orders/*               | such as lock:write:orders/;
+            lock:write:orders/**/items        | such as lock:write:orders/;
+            lock:write:*                      | such as lock:write;
+            lock:write:a/,lock:read:a/        | separately: lock:write:a/ and lock:read:a/)
+            lock:write:a/, ring:read          | separately: lock:write:a/ and ring:read)
+            lock:write:a/ admin               | separately: lock:write:a/ and admin)
+            lock:write,lock:read              | separately: lock:write and lock:read)
+            """)
+    void newToken_withAPatternOrAList_isRefusedWithWhatWasMeant(String scope, String meant) {
+        assertThatThrownBy(() -> NewToken.of("a", List.of(scope), Optional.empty()))
+                .hasMessageStartingWith("scope: " + scope + " (expected: ")
+                .hasMessageContaining(meant);
+    }
+
+    @Test
+    void addTo_storedFileWithAPatternAndAList_keepsEachTokenAsItIs(@TempDir Path folder) throws IOException {
+        Path path = Files.writeString(
+                folder.resolve("tokens.yaml"),
+                "tokens:\n- {subject: a, hash: " + HASH + ", scopes: ['lock:write:orders/*', 'lock:read:a,admin']}\n");
+
+        NewToken.of("b", List.of("lock:read:a,b administration"), Optional.empty())
+                .addTo(path);
+
+        assertThat(TokenFile.parse(Files.readString(path)).entries())
+                .map(entry -> entry.scopes().toString())
+                .containsExactly("lock:write:orders/* lock:read:a,admin", "lock:read:a,b administration");
     }
 }

@@ -3,7 +3,9 @@ package dev.carabiner.internal.access;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.carabiner.OperationFailure;
 import dev.carabiner.cluster.TestCluster;
+import dev.carabiner.internal.base.text.FileText;
 import dev.carabiner.internal.vertx.UnusableFiles;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
@@ -11,6 +13,7 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -60,7 +63,7 @@ class WatchedFileIT {
         assertThat(after(file, path, "2")).isEqualTo(2);
         awaitUnusable(file, List.of());
         awaitAfter(file, path, "3", 3);
-        assertThat(after(file, path, "9".repeat(TokenFile.MAX_BYTES + 1))).isEqualTo(3);
+        assertThat(after(file, path, "9".repeat(FileText.BYTES_LIMIT + 1))).isEqualTo(3);
         Files.delete(path);
         file.refresh().await(60, TimeUnit.SECONDS);
         assertThat(file.value()).isEqualTo(3);
@@ -107,5 +110,40 @@ class WatchedFileIT {
         assertThatThrownBy(() -> open(folder)).hasMessageContaining("a file of at most 1048576 bytes");
         write(path, "broken");
         assertThatThrownBy(() -> open(path)).hasMessage("auth.test: " + path + " cannot be used: no number");
+    }
+
+    @Test
+    void refresh_afterAnError_listsTheFileAndGoesOn() throws Exception {
+        Path path = Files.writeString(folder.resolve("file"), "1");
+        WatchedFile<Integer> file = WatchedFile.open(vertx, "auth.test", path, text -> {
+                    if (text.equals("deep")) {
+                        throw new StackOverflowError();
+                    }
+                    return number(text);
+                })
+                .await(60, TimeUnit.SECONDS);
+
+        assertThat(after(file, path, "deep")).isEqualTo(1);
+        assertThat(UnusableFiles.of(vertx).settings()).containsExactly("auth.test");
+        awaitAfter(file, path, "2", 2);
+    }
+
+    @Test
+    void refresh_tokenFileThatWasTooDeepForAMoment_revokesOnceItIsMended() throws Exception {
+        NewToken made = NewToken.of("billing", List.of("admin"), Optional.empty());
+        Path path = Files.writeString(folder.resolve("tokens.yaml"), "tokens:\n" + made.yaml());
+        WatchedFile<TokenFile> file =
+                WatchedFile.open(vertx, "auth.tokens", path, TokenFile::parse).await(60, TimeUnit.SECONDS);
+        Authenticator tokens = new TokenAuthenticator(file);
+
+        write(path, "[".repeat(20_000));
+        file.refresh().await(60, TimeUnit.SECONDS);
+        assertThat(UnusableFiles.of(vertx).settings()).containsExactly("auth.tokens");
+        assertThat(tokens.authenticate(made.token(), "test").subject()).isEqualTo("billing");
+
+        write(path, "tokens:\n");
+        file.refresh().await(60, TimeUnit.SECONDS);
+        assertThat(UnusableFiles.of(vertx).settings()).isEmpty();
+        assertThatThrownBy(() -> tokens.authenticate(made.token(), "test")).isInstanceOf(OperationFailure.class);
     }
 }

@@ -14,6 +14,7 @@ import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -72,6 +73,22 @@ class CertificateWatchIT {
         awaitUnusable();
 
         assertThat(used).isEmpty();
+    }
+
+    @Test
+    void file_thatBecomesAPipe_isListed_andTheNextCertificateIsTaken() throws Exception {
+        Path key = folder.resolve("own.key");
+        Path pipe = folder.resolve("pipe");
+        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
+                .isZero();
+
+        Files.move(pipe, key, StandardCopyOption.ATOMIC_MOVE);
+        awaitUnusable("http.tls.key");
+        Files.delete(key);
+        AUTHORITY.leaf("next").into(folder, "own");
+
+        awaitUnusable();
+        assertThat(used).singleElement().asString().startsWith("CN=next");
     }
 
     private void awaitUnusable(String... settings) {

@@ -1,11 +1,17 @@
 package dev.carabiner.internal.base.text;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
 import java.nio.charset.CodingErrorAction;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.snakeyaml.engine.v2.api.YamlUnicodeReader;
 
 /**
  * The text of a file that a person or a script has saved. Notepad may begin it with a byte order
@@ -14,6 +20,9 @@ import java.nio.charset.StandardCharsets;
 public final class FileText {
     /** Stands for bytes of another encoding, which do no harm in a comment. */
     public static final char UNREADABLE = '\ufffd';
+
+    /** Room for some thousand tokens, or some hundred certificates. */
+    public static final int BYTES_LIMIT = 1 << 20;
 
     private final byte[] bytes;
     private final Charset charset;
@@ -27,21 +36,42 @@ public final class FileText {
         this.markLength = decoded.startsWith("\ufeff") ? 1 : 0;
     }
 
-    /** Decodes UTF-8 or UTF-16, with or without a byte order mark. Never fails. */
+    /** Decodes UTF-8, or the encoding that a byte order mark names. Never fails. */
     public static FileText of(byte[] bytes) {
-        return new FileText(bytes.clone(), charset(bytes));
+        // The reader only names the encoding. It would refuse a file for one comment in Windows-1252.
+        try (var reader = new YamlUnicodeReader(new ByteArrayInputStream(bytes))) {
+            var _ = reader.read(new char[0]);
+            return new FileText(bytes.clone(), reader.getEncoding());
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
     }
 
-    /** Without a mark, the first character is taken to be ASCII, as in YAML 1.2, section 5.2. */
-    private static Charset charset(byte[] bytes) {
-        if (bytes.length < 2) {
-            return StandardCharsets.UTF_8;
+    /**
+     * Reads a regular file, and blocks until that is done. A pipe could block for ever.
+     *
+     * @throws IllegalArgumentException if it is something else, or too large
+     */
+    public static FileText read(Path file) throws IOException {
+        if (Files.exists(file) && !Files.isRegularFile(file)) {
+            throw unfit("not a regular file");
         }
-        int first = (bytes[0] & 0xff) << 8 | (bytes[1] & 0xff);
-        if (first == 0xfeff || bytes[0] == 0) {
-            return StandardCharsets.UTF_16BE;
+        try (InputStream in = Files.newInputStream(file)) {
+            return read(in);
         }
-        return first == 0xfffe || bytes[1] == 0 ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_8;
+    }
+
+    /** Reads the stream to its end, or throws an {@link IllegalArgumentException} at the limit. */
+    public static FileText read(InputStream in) throws IOException {
+        byte[] bytes = in.readNBytes(BYTES_LIMIT + 1);
+        if (bytes.length > BYTES_LIMIT) {
+            throw unfit("too large");
+        }
+        return of(bytes);
+    }
+
+    private static IllegalArgumentException unfit(String what) {
+        return new IllegalArgumentException(what + " (expected: a file of at most " + BYTES_LIMIT + " bytes)");
     }
 
     /** Returns the text without the byte order mark. */

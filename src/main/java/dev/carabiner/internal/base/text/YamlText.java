@@ -1,5 +1,8 @@
 package dev.carabiner.internal.base.text;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -8,6 +11,15 @@ import java.util.stream.Collectors;
 import org.snakeyaml.engine.v2.api.ConstructNode;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Compose;
+import org.snakeyaml.engine.v2.api.lowlevel.Parse;
+import org.snakeyaml.engine.v2.common.Anchor;
+import org.snakeyaml.engine.v2.events.AliasEvent;
+import org.snakeyaml.engine.v2.events.CollectionEndEvent;
+import org.snakeyaml.engine.v2.events.CollectionStartEvent;
+import org.snakeyaml.engine.v2.events.Event;
+import org.snakeyaml.engine.v2.events.ScalarEvent;
+import org.snakeyaml.engine.v2.exceptions.Mark;
+import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.CollectionNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.ScalarNode;
@@ -20,7 +32,13 @@ import org.snakeyaml.engine.v2.schema.Schema;
  * such as {@code 0x10} or {@code no} is kept as it was written.
  */
 public final class YamlText {
-    private static final int MAX_CHARACTERS = 1 << 20;
+    private static final int DEPTH_LIMIT = 16;
+
+    /** Each takes some 400 bytes of heap. A token file of the largest size has up to 70,000. */
+    private static final int VALUE_LIMIT = 100_000;
+
+    /** In characters, with each alias and each tag written out. */
+    private static final int EXPANSION_LIMIT = 4_000_000;
 
     /** Ansible marks text that it must not expand as {@code !unsafe}. */
     private static final Set<Tag> TEXT_TAGS =
@@ -49,21 +67,27 @@ public final class YamlText {
      * content, such as the one after a last {@code ---}.
      *
      * @param label names the file in the parser's messages
-     * @throws org.snakeyaml.engine.v2.exceptions.YamlEngineException if the text is not YAML
-     * @throws IllegalArgumentException if it has several documents; the message names the line
+     * @throws YamlEngineException if the text is not YAML
+     * @throws IllegalArgumentException if it has several documents, or passes a limit; the message
+     *     names the line
      */
     public static Optional<Node> parse(String label, String text) {
         LoadSettings settings = LoadSettings.builder()
                 .setLabel(label)
                 .setSchema(new NothingOrText())
-                .setCodePointLimit(MAX_CHARACTERS)
                 // The parser fails if its buffer ends within a surrogate pair.
                 .setBufferSize(text.length() + 1)
-                // Ansible writes an alias for each list that repeats. Nobody expands them here.
+                // Ansible writes an alias for each list that repeats.
                 .setMaxAliasesForCollections(Integer.MAX_VALUE)
                 .build();
+        String yaml = withSpacesForTabs(text);
+        try {
+            requireWithinLimits(new Parse(settings).parseString(yaml));
+        } catch (NumberFormatException overflow) {
+            throw new YamlEngineException("an escape that is no character", overflow); // The parser lets it through.
+        }
         Optional<Node> found = Optional.empty();
-        for (Node document : new Compose(settings).composeAllFromString(withSpacesForTabs(text))) {
+        for (Node document : new Compose(settings).composeAllFromString(yaml)) {
             if (isNothing(document)) {
                 continue;
             }
@@ -93,6 +117,50 @@ public final class YamlText {
                 .collect(Collectors.joining());
     }
 
+    /** The library has no limit of depth, and counts aliases but not what they stand for. */
+    private static void requireWithinLimits(Iterable<Event> events) {
+        record Open(Optional<Anchor> anchor, int start) {}
+        Deque<Open> open = new ArrayDeque<>();
+        Map<Anchor, Integer> lengths = new HashMap<>();
+        int values = 0;
+        int length = 0;
+        for (Event event : events) {
+            switch (event) {
+                case CollectionStartEvent start -> {
+                    open.push(new Open(start.getAnchor(), length));
+                    length += 1 + start.getTag().orElse("").length();
+                    // Until the collection ends, its alias would make it endless.
+                    start.getAnchor().ifPresent(anchor -> lengths.put(anchor, EXPANSION_LIMIT));
+                    values++;
+                }
+                case CollectionEndEvent _ -> {
+                    int own = length - open.element().start();
+                    open.pop().anchor().ifPresent(anchor -> lengths.put(anchor, own));
+                }
+                case ScalarEvent scalar -> {
+                    int own = 1
+                            + scalar.getTag().orElse("").length()
+                            + scalar.getValue().length();
+                    scalar.getAnchor().ifPresent(anchor -> lengths.put(anchor, own));
+                    length += own;
+                    values++;
+                }
+                case AliasEvent alias -> length += lengths.getOrDefault(alias.getAlias(), 0);
+                default -> {}
+            }
+            require(open.size(), DEPTH_LIMIT, "levels", event);
+            require(values, VALUE_LIMIT, "keys and values", event);
+            require(length, EXPANSION_LIMIT, "characters, with each alias written out", event);
+        }
+    }
+
+    private static void require(int count, int limit, String unit, Event event) {
+        if (count > limit) {
+            throw new IllegalArgumentException(
+                    line(event.getStartMark()) + "beyond a limit (expected: at most " + limit + " " + unit + ")");
+        }
+    }
+
     /** Whether the node is a word for nothing, or an empty text, list or section. */
     public static boolean isEmpty(Node node) {
         return node instanceof CollectionNode<?> collection
@@ -117,8 +185,11 @@ public final class YamlText {
 
     /** Returns the start of a message about this node, such as {@code "line 3: "}. */
     public static String line(Node node) {
-        return node.getStartMark()
-                .map(mark -> "line " + (mark.getLine() + 1) + ": ")
-                .orElse("");
+        return line(node.getStartMark());
+    }
+
+    /** The same, for a place that the parser names. */
+    public static String line(Optional<Mark> place) {
+        return place.map(mark -> "line " + (mark.getLine() + 1) + ": ").orElse("");
     }
 }

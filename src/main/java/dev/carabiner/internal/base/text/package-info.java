@@ -4,8 +4,8 @@
  * as the operating system keeps it ({@link PlatformText}). {@link OwnJson} does the same for JSON,
  * and {@link PemBlock} for PEM.
  *
- * <p>May use the JDK, Vert.x, Jackson and the YAML parser; only {@link YamlText} needs that
- * optional library.
+ * <p>May use the JDK, Vert.x, Jackson and the YAML parser. {@code carabiner-client} has only the
+ * one class of that parser that {@link FileText} needs.
  * {@code config} reads settings with it, {@code access} reads tokens, {@code cli} reads flags.
  * {@link CredentialFile} supplies a client with its token, and reads on a worker.
  */

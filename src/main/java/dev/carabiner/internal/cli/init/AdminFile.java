@@ -27,7 +27,7 @@ record AdminFile(Path root, FolderWriter writer, Findings findings) {
 
     void write(HostChange change, Map<Host, CarabinerOptions> hosts) throws IOException {
         Path file = root.resolve(ClusterFolder.ADMIN);
-        Map<String, String> subjects = TokenFile.subjects(Files.readAllBytes(root.resolve(ClusterFolder.TOKENS)));
+        Map<String, String> subjects = TokenFile.subjects(root.resolve(ClusterFolder.TOKENS));
         List<String> urls = urlsOf(hosts);
         if (Files.exists(file)) {
             String text = FolderWriter.read(file);

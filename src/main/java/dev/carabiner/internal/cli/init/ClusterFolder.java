@@ -328,7 +328,7 @@ public final class ClusterFolder {
             return;
         }
         try {
-            var _ = TokenFile.subjects(Files.readAllBytes(file));
+            var _ = TokenFile.subjects(file);
         } catch (IllegalArgumentException unusable) {
             throw new IllegalArgumentException(file + ": " + unusable.getMessage(), unusable);
         }
@@ -361,7 +361,7 @@ public final class ClusterFolder {
 
     private static Layout readLayout(Path file) throws IOException {
         try {
-            return Layout.fromJson(FileText.of(Files.readAllBytes(file)).text());
+            return Layout.fromJson(FileText.read(file).text());
         } catch (RuntimeException garbled) {
             throw new IllegalArgumentException("DIR: " + file + " (expected: the JSON that init has written)", garbled);
         }

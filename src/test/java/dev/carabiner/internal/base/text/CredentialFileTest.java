@@ -43,10 +43,12 @@ final class CredentialFileTest {
     @ParameterizedTest
     @ValueSource(strings = {"s3cret", "s3cret\n", "s3cret\r\n", "\ufeffs3cret \r\n", "\n\t s3cret \n\n"})
     void token_asPeopleSaveIt_isRead(String text) throws IOException {
-        for (var charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
-            assertThat(open(Files.writeString(folder.resolve("token"), text, charset))
-                            .get())
-                    .isEqualTo("s3cret");
+        String marked = text.replaceFirst("^\ufeff?", "\ufeff");
+        for (byte[] file : List.of(
+                text.getBytes(StandardCharsets.UTF_8),
+                marked.getBytes(StandardCharsets.UTF_16LE),
+                marked.getBytes(StandardCharsets.UTF_16BE))) {
+            assertThat(open(Files.write(folder.resolve("token"), file)).get()).isEqualTo("s3cret");
         }
     }
 

@@ -4,24 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class FileTextTest {
     private static final String TEXT = "# Zürich 🔒\r\nzone: a\r\n";
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-    void of_withOrWithoutAMark_givesTheTextAndKeepsTheEncoding(String charset) {
-        for (String mark : List.of("", "\ufeff")) {
-            byte[] bytes = (mark + TEXT).getBytes(Charset.forName(charset));
+    @CsvSource({"UTF-8, ''", "UTF-8, '\ufeff'", "UTF-16LE, '\ufeff'", "UTF-16BE, '\ufeff'"})
+    void of_utf8OrWithAMark_givesTheTextAndKeepsTheEncoding(Charset charset, String mark) {
+        FileText file = FileText.of((mark + TEXT).getBytes(charset));
 
-            assertThat(FileText.of(bytes).text()).isEqualTo(TEXT);
-            assertThat(FileText.of(bytes).replace(19, 20, "ä").bytes())
-                    .isEqualTo((mark + TEXT.replace(": a", ": ä")).getBytes(Charset.forName(charset)));
-        }
+        assertThat(file.text()).isEqualTo(TEXT);
+        assertThat(file.replace(19, 20, "ä").bytes()).isEqualTo((mark + TEXT.replace(": a", ": ä")).getBytes(charset));
     }
 
     @Test
