@@ -278,15 +278,15 @@ ring:
   keys: true
 
 limits:
-  # The largest WebSocket message, 1KiB to 16MiB. Default: 64KiB. Cost: up to this much memory per connection.
+  # The largest WebSocket message, 1KiB to 16MiB. Default: 64KiB.
   frame: 64KiB
-  # The largest HTTP body, 1KiB to 64MiB. Default: 1MiB. Cost: up to this much memory per request in flight.
+  # The largest HTTP body, 1KiB to 64MiB. Default: 1MiB.
   body: 1MiB
   # The largest size of all headers of a request, 1KiB to 1MiB. Default: 32KiB. A JWT with many groups needs more than
-  # most. Cost: up to this much memory per connection.
+  # most. Messages, bodies and headers of all connections together get a share of the heap.
   headers: 32KiB
   # The most open connections per member, 1 to 1000000. Default: 20000. Cost: a file descriptor and some heap each; see
-  # "Sizing the heap" on the page "Running a cluster".
+  # "Sizing the heap" on the page "Running a cluster". A member lowers it to what its heap and descriptors allow.
   connections: 20000
   # Requests per second for one client, across all its connections: none, or 1 to 1000000. After a pause, a client may
   # send that many in a burst. A client is the subject of its credential or, without one, an IPv4 address or the first

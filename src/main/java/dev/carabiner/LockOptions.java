@@ -66,7 +66,8 @@ public record LockOptions(
             throw refusal("limit", limit, "at least permits, " + permits);
         }
         require(mode == Mode.PERMIT || limit == 1, "limit", limit, "1 unless the mode is PERMIT");
-        require(ttl.toMillis() > 0, "ttl", ttl, "at least 1 ms");
+        require(ttl.compareTo(Duration.ofMillis(1)) >= 0, "ttl", ttl, "at least 1 ms");
+        require(ttl.compareTo(Duration.ofMillis(Long.MAX_VALUE)) <= 0, "ttl", ttl, "at most locks.ttl.max");
         require(!waiting.isNegative(), "waiting", waiting, "zero or more");
         require(!atLeast.isNegative(), "atLeast", atLeast, "zero or more");
         require(

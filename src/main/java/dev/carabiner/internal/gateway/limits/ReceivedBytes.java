@@ -89,10 +89,13 @@ public final class ReceivedBytes extends ChannelDuplexHandler {
     public void channelRead(ChannelHandlerContext context, Object message) {
         undecoded = 0;
         if (message instanceof HttpRequest request) {
-            long head = headBytes(request);
+            long head = request.uri().length();
+            lines -= 2; // The request line, and the blank one.
+            for (var fields = request.headers().iteratorCharSequence(); fields.hasNext(); lines--) {
+                var field = fields.next();
+                head += field.getKey().length() + field.getValue().length() + FIELD_OVERHEAD_BYTES;
+            }
             longestHead = Math.max(longestHead, head);
-            // The size of the headers counts names, not lines.
-            lines -= request.headers().entries().size() + 2; // With the request line, and the blank one.
             requests.add(0L);
             addToRequest(REQUEST_OVERHEAD_BYTES + head / GROWTH);
         }
@@ -123,15 +126,6 @@ public final class ReceivedBytes extends ChannelDuplexHandler {
         } else {
             eviction.run();
         }
-    }
-
-    private static long headBytes(HttpRequest request) {
-        long bytes = request.uri().length();
-        for (var fields = request.headers().iteratorCharSequence(); fields.hasNext(); ) {
-            var field = fields.next();
-            bytes += field.getKey().length() + field.getValue().length() + FIELD_OVERHEAD_BYTES;
-        }
-        return bytes;
     }
 
     private void addToRequest(long bytes) {

@@ -374,8 +374,14 @@ class ContractTest {
         OperationFailure failure = new OperationFailure(code, "not now");
         OperationEndpoint release = endpoint(Op.LOCK_RELEASE);
 
-        assertThat(release.explainer(Map.of(), Map.of(), needed(Op.LOCK_RELEASE).toBuffer()).apply(failure)).isSameAs(failure);
-        assertThat(release.explainer(Map.of(), Map.of(), needed(Op.LOCK_RELEASE).put("token", 0).toBuffer()).apply(failure))
+        assertThat(release.explainer(Map.of(), Map.of(), needed(Op.LOCK_RELEASE).toBuffer())
+                        .apply(failure))
+                .isSameAs(failure);
+        assertThat(release.explainer(
+                                Map.of(),
+                                Map.of(),
+                                needed(Op.LOCK_RELEASE).put("token", 0).toBuffer())
+                        .apply(failure))
                 .hasMessageStartingWith("token: 0");
     }
 }

@@ -34,7 +34,7 @@ class RequestBudgetTest {
                     case "body" -> UPLOAD.substring(0, 29_000);
                     case "header" -> "GET / HTTP/1.1\r\nX: " + "x".repeat(30_000);
                     case "headers" -> "GET / HTTP/1.1\r\n" + "a:b\r\n".repeat(500);
- default -> "GET / HTTP/1.1\r\n\r\n".repeat(30);
+                    default -> "GET / HTTP/1.1\r\n\r\n".repeat(30);
                 });
         assertThat(evicted).isEmpty();
 

@@ -45,15 +45,16 @@ class HeavyRequestsIT {
     @Test
     void bystander_besideTheHeaviestRequests_keepsItsLease() throws Exception {
         Path log = folder.resolve("log");
-        try (MemberProcess member = MemberProcess.start(
-                        List.of(), log, TestJvm.program(), "-Xmx128m", "-XX:+ExitOnOutOfMemoryError")) {
+        try (MemberProcess member =
+                MemberProcess.start(List.of(), log, TestJvm.program(), "-Xmx128m", "-XX:+ExitOnOutOfMemoryError")) {
             Vertx sender = Vertx.builder()
                     .withClusterManager(new CarabinerClusterManager(CarabinerOptions.defaults()
                             .with("cluster.name", member.cluster())
                             .with("cluster.join", member.address())
                             .with("cluster.port", "0")
                             .with("cluster.meshPort", "0")))
-                    .buildClustered().await(TestJvm.TIMEOUT);
+                    .buildClustered()
+                    .await(TestJvm.TIMEOUT);
             try (RawPeer bystander = new RawPeer(member.port())) {
                 HeavyCrowd crowd = new HeavyCrowd(member.port(), sender.eventBus());
                 AtomicBoolean over = new AtomicBoolean();
