@@ -61,9 +61,7 @@ public final class Access {
             // nothing about locks.
             case RING_GET, RING_OWNER, RING_DIFF, MEMBERS_LIST, CLUSTER_GET -> List.of(new Need(Right.RING_READ, ""));
             case WATCH_START ->
-                WatchArgs.parse(args).topics().stream()
-                        .map(topic -> topic.match(Watching.NEEDS))
-                        .toList();
+                WatchArgs.parse(args).topics().stream().map(Access::toWatch).toList();
             case ENTITY_REQUEST -> {
                 EntityArgs request = EntityArgs.parse(args);
                 yield List.of(new Need(Right.ENTITY_SEND, request.entity() + "/" + request.key()));
@@ -83,28 +81,12 @@ public final class Access {
     }
 
     /** The rights that watching needs: the same as reading. */
-    private enum Watching implements Topic.Cases<Need> {
-        NEEDS;
-
-        @Override
-        public Need members(Topic.Members topic) {
-            return new Need(Right.RING_READ, "");
-        }
-
-        @Override
-        public Need ring(Topic.Ring topic) {
-            return new Need(Right.RING_READ, "");
-        }
-
-        @Override
-        public Need lock(Topic.Lock topic) {
-            return new Need(Right.LOCK_READ, topic.name().value());
-        }
-
-        @Override
-        public Need locks(Topic.Locks topic) {
-            return new Need(Right.LOCK_READ, topic.prefix());
-        }
+    private static Need toWatch(Topic topic) {
+        return switch (topic) {
+            case Topic.Members _, Topic.Ring _ -> new Need(Right.RING_READ, "");
+            case Topic.Lock lock -> new Need(Right.LOCK_READ, lock.name().value());
+            case Topic.Locks locks -> new Need(Right.LOCK_READ, locks.prefix());
+        };
     }
 
     private static OperationFailure forbidden(Op op, Need need) {

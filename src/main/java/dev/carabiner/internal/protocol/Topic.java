@@ -8,29 +8,11 @@ public sealed interface Topic {
     /** The form on the wire, such as {@code lock:orders/42}. */
     String label();
 
-    <R> R match(Cases<R> cases);
-
-    /** One method for each kind of topic. */
-    interface Cases<R> {
-        R members(Members topic);
-
-        R ring(Ring topic);
-
-        R lock(Lock topic);
-
-        R locks(Locks topic);
-    }
-
     /** Members that join, leave or change their state. */
     record Members() implements Topic {
         @Override
         public String label() {
             return "members";
-        }
-
-        @Override
-        public <R> R match(Cases<R> cases) {
-            return cases.members(this);
         }
     }
 
@@ -39,11 +21,6 @@ public sealed interface Topic {
         @Override
         public String label() {
             return "ring";
-        }
-
-        @Override
-        public <R> R match(Cases<R> cases) {
-            return cases.ring(this);
         }
     }
 
@@ -55,11 +32,6 @@ public sealed interface Topic {
         public String label() {
             return PREFIX + name;
         }
-
-        @Override
-        public <R> R match(Cases<R> cases) {
-            return cases.lock(this);
-        }
     }
 
     /** All locks whose names begin with the prefix, which may be empty. */
@@ -69,11 +41,6 @@ public sealed interface Topic {
         @Override
         public String label() {
             return PREFIX + prefix;
-        }
-
-        @Override
-        public <R> R match(Cases<R> cases) {
-            return cases.locks(this);
         }
     }
 

@@ -12,6 +12,8 @@ import io.vertx.core.internal.CloseFuture;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.spi.cluster.ClusterManager;
+import java.lang.reflect.Field;
+import java.lang.reflect.InaccessibleObjectException;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
@@ -44,6 +46,22 @@ public final class Contexts {
                 .withThreadingModel(ThreadingModel.EVENT_LOOP)
                 .withCloseFuture(new CloseFuture())
                 .build();
+    }
+
+    /** The same, on the event loop that reads the clustered event bus. Vert.x keeps that private. */
+    public static Context createBesideEventBus(Vertx vertx) {
+        try {
+            Field reader = vertx.eventBus().getClass().getDeclaredField("context");
+            reader.setAccessible(true);
+            return ((VertxInternal) vertx)
+                    .contextBuilder()
+                    .withThreadingModel(ThreadingModel.EVENT_LOOP)
+                    .withEventLoop(((ContextInternal) reader.get(vertx.eventBus())).nettyEventLoop())
+                    .withCloseFuture(new CloseFuture())
+                    .build();
+        } catch (ReflectiveOperationException | InaccessibleObjectException notClusteredOrHidden) {
+            return createLasting(vertx);
+        }
     }
 
     /**

@@ -18,7 +18,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** Decides whether the leader stays, steps down or hands over. Pure. */
-final class LeaderRules implements Occasion.Cases<LeaderDecision> {
+final class LeaderRules {
     /** The shortest time after which a member gives way again for the same kind of reason. */
     static final Duration HANDOVER_INTERVAL = Duration.ofSeconds(10);
 
@@ -49,12 +49,16 @@ final class LeaderRules implements Occasion.Cases<LeaderDecision> {
     private LeaderRules() {}
 
     static LeaderDecision decide(Occasion occasion) {
-        return occasion.match(new LeaderRules());
+        return switch (occasion) {
+            case Tick tick -> tick(tick);
+            case Comparison comparison -> comparison(comparison);
+            case Shutdown shutdown -> shutdown(shutdown);
+            case NextGeneration next -> nextGeneration(next);
+        };
     }
 
     /** A slow leader names no successor, because the seal would have to wait for this very member. */
-    @Override
-    public LeaderDecision tick(Tick tick) {
+    private static LeaderDecision tick(Tick tick) {
         return switch (tick.fitness().bottleneck()) {
             case NONE -> stay(Reason.FIT);
             case DISK -> stepDownIfPossible(tick.fitness(), Reason.SLOW_DISK);
@@ -66,8 +70,7 @@ final class LeaderRules implements Occasion.Cases<LeaderDecision> {
     }
 
     /** Reach comes first: a member that does not reach the leader cannot use the registers. */
-    @Override
-    public LeaderDecision comparison(Comparison comparison) {
+    private static LeaderDecision comparison(Comparison comparison) {
         if (isDue(comparison.reach(), REACH_DELAY)) {
             return handOver(comparison.follower(), Reason.REACH);
         }
@@ -80,8 +83,7 @@ final class LeaderRules implements Occasion.Cases<LeaderDecision> {
     }
 
     /** The lead moves first, so that the shards move only once, to the new leader. */
-    @Override
-    public LeaderDecision shutdown(Shutdown shutdown) {
+    private static LeaderDecision shutdown(Shutdown shutdown) {
         if (shutdown.successors().size() < shutdown.majority()) {
             return stay(Reason.NEEDED_FOR_QUORUM);
         }
@@ -90,8 +92,7 @@ final class LeaderRules implements Occasion.Cases<LeaderDecision> {
                 : handOver(shutdown.successors().get(0), Reason.STOPPING);
     }
 
-    @Override
-    public LeaderDecision nextGeneration(NextGeneration next) {
+    private static LeaderDecision nextGeneration(NextGeneration next) {
         if (next.keepsSeat()) {
             return next.stopping() ? giveWay(next, Reason.STOPPING) : stay(Reason.FIT);
         }

@@ -6,25 +6,8 @@ import java.util.Optional;
 
 /** A moment at which the lead may move, with all that {@link LeaderRules} needs to know of it. */
 sealed interface Occasion {
-    <R> R match(Cases<R> cases);
-
-    interface Cases<R> {
-        R tick(Tick tick);
-
-        R comparison(Comparison comparison);
-
-        R shutdown(Shutdown shutdown);
-
-        R nextGeneration(NextGeneration next);
-    }
-
     /** The leader checks its own health. */
-    record Tick(Fitness fitness, Starvation starvation) implements Occasion {
-        @Override
-        public <R> R match(Cases<R> cases) {
-            return cases.tick(this);
-        }
-    }
+    record Tick(Fitness fitness, Starvation starvation) implements Occasion {}
 
     /**
      * A follower has announced itself, and the leader compares itself with it.
@@ -32,12 +15,7 @@ sealed interface Occasion {
      * @param reach present if the follower reaches more members
      * @param preference present if it is up to date, and clearly better by priority or distance
      */
-    record Comparison(String follower, Optional<Advantage> reach, Optional<Advantage> preference) implements Occasion {
-        @Override
-        public <R> R match(Cases<R> cases) {
-            return cases.comparison(this);
-        }
-    }
+    record Comparison(String follower, Optional<Advantage> reach, Optional<Advantage> preference) implements Occasion {}
 
     /**
      * The leader begins to shut down.
@@ -47,11 +25,6 @@ sealed interface Occasion {
     record Shutdown(List<String> successors, int majority, HandoverCost cost) implements Occasion {
         public Shutdown {
             successors = List.copyOf(successors);
-        }
-
-        @Override
-        public <R> R match(Cases<R> cases) {
-            return cases.shutdown(this);
         }
     }
 
@@ -63,12 +36,7 @@ sealed interface Occasion {
      * @param successor the best of these voters that is reachable and does not shut down
      */
     record NextGeneration(boolean keepsSeat, boolean stopping, Optional<String> successor, HandoverCost cost)
-            implements Occasion {
-        @Override
-        public <R> R match(Cases<R> cases) {
-            return cases.nextGeneration(this);
-        }
-    }
+            implements Occasion {}
 
     /** What makes a member slow. */
     enum Bottleneck {

@@ -16,6 +16,7 @@ import dev.carabiner.internal.protocol.JsonBudget;
 import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.WholeNumber;
 import dev.carabiner.internal.vertx.CallerPromise;
+import dev.carabiner.internal.vertx.Contexts;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -75,8 +76,11 @@ public final class EventBusGateway {
      *     are trusted and not distinguished
      */
     public static Future<EventBusGateway> open(Vertx vertx, ObservedOperations operations, Caller caller) {
-        EventBusGateway gateway = new EventBusGateway(vertx, operations, caller);
-        return gateway.consumer.completion().map(gateway);
+        // The event bus has no flow control. On any other loop, large messages would queue without a bound.
+        return CallerPromise.call(vertx, Contexts.createBesideEventBus(vertx), () -> {
+            EventBusGateway gateway = new EventBusGateway(vertx, operations, caller);
+            return gateway.consumer.completion().map(gateway);
+        });
     }
 
     /** Stops taking requests. Requests in progress are answered, waits with {@code unavailable}. */

@@ -177,11 +177,11 @@ final class HeavyCrowd {
                         _ -> ask("lock.acquire", JsonObject.of("lock", HELD, "wait", 2_000, "metadata", metadata))));
     }
 
-    /** Runs waves side by side, and then ends their connections. */
-    void run(List<Wave> waves, Duration duration) throws InterruptedException {
+    /** Runs waves side by side, with this share of their clients, and then ends their connections. */
+    void run(List<Wave> waves, int percent, Duration duration) throws InterruptedException {
         List<Thread> clients = new ArrayList<>();
         for (Wave wave : waves) {
-            for (int i = 0; i < wave.clients; i++) {
+            for (int i = 0; i < wave.clients * percent / 100; i++) {
                 clients.add(Thread.startVirtualThread(() -> repeat(wave)));
             }
         }

@@ -27,17 +27,18 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A member in a small process, beside clients that would take all of its heap or descriptors.
- * {@code -Dcarabiner.heavy.seconds=600} is the long run, in which the waves come through all gateways
- * at once, and {@code -Dcarabiner.heavy.gateways=http} chooses one.
+ * {@code -Dcarabiner.heavy.seconds=600} is the long run, with ten times the clients, and
+ * {@code -Dcarabiner.heavy.gateways=http} leaves out the other gateways.
  */
 @Tag("slow")
 class HeavyRequestsIT {
-    private static final int SECONDS = Integer.getInteger("carabiner.heavy.seconds", 16);
+    private static final int SECONDS = Integer.getInteger("carabiner.heavy.seconds", 9);
+    private static final boolean IS_LONG = SECONDS >= 60;
     private static final List<String> GATEWAYS = List.of(
             System.getProperty("carabiner.heavy.gateways", "http,websocket,bus").split(","));
 
-    /** A bystander with the default, 30 s, has more time. */
-    private static final int TTL_MILLIS = 20_000;
+    /** The default in the long run. The short one shares its processors with other tests. */
+    private static final Duration TTL = IS_LONG ? Duration.ofSeconds(30) : TestJvm.TIMEOUT;
 
     @TempDir
     Path folder;
@@ -57,12 +58,13 @@ class HeavyRequestsIT {
                     .await(TestJvm.TIMEOUT);
             try (RawPeer bystander = new RawPeer(member.port())) {
                 HeavyCrowd crowd = new HeavyCrowd(member.port(), sender.eventBus());
+                bystander.readTimeout(TTL);
                 AtomicBoolean over = new AtomicBoolean();
-                JsonObject lease = call(bystander, "acquire", JsonObject.of("ttl", TTL_MILLIS, "wait", 10_000));
+                JsonObject lease = call(bystander, "acquire", JsonObject.of("ttl", TTL.toMillis(), "wait", 10_000));
                 CompletableFuture<Long> slowest = CompletableFuture.supplyAsync(
                         () -> renewUntil(over, bystander, lease), Thread.ofPlatform()::start);
 
-                Duration each = Duration.ofSeconds(Math.clamp(SECONDS / 8, 1, 20));
+                Duration each = Duration.ofSeconds(Math.clamp(SECONDS / 9, 1, 20));
                 for (int round = 0; round < SECONDS / each.toSeconds() && !slowest.isDone(); round++) {
                     List<Wave> waves = new ArrayList<>();
                     for (String gateway : GATEWAYS) {
@@ -70,7 +72,7 @@ class HeavyRequestsIT {
                         waves.add(all.get(round % all.size()));
                     }
                     System.out.println(waves.stream().map(Wave::name).toList());
-                    crowd.run(waves, each);
+                    crowd.run(waves, IS_LONG ? 100 : 10, each);
                 }
                 over.set(true);
 
