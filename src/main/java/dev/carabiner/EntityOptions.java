@@ -19,7 +19,7 @@ import java.time.Duration;
 public record EntityOptions(int partitions, Duration ttl, Duration idleTime, int maxInstances, int maxWaiting) {
     private static final int PARTITION_LIMIT = 4_096;
     private static final int WAITING_LIMIT = 100_000;
-    private static final Duration TTL_LIMIT = Duration.ofHours(720); // The highest locks.ttl.max.
+    private static final Duration TTL_LIMIT = Duration.ofDays(30); // The highest locks.ttl.max.
     private static final EntityOptions DEFAULTS =
             new EntityOptions(128, LockOptions.FOR_PARTITIONS.ttl(), Duration.ofMinutes(2), 100_000, WAITING_LIMIT);
 

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
+import org.snakeyaml.engine.v2.exceptions.ReaderException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
@@ -63,8 +64,9 @@ final class OptionsFile {
                 throw new InvalidOptionException(
                         "config: " + name + place + " (expected: YAML)\n" + marked.getProblem());
             }
+            String hint = malformed instanceof ReaderException ? ", in UTF-8 or with a byte order mark" : "";
             throw new InvalidOptionException(
-                    "config: " + name + " (expected: YAML)\n" + malformed.getMessage(), malformed);
+                    "config: " + name + " (expected: YAML" + hint + ")\n" + malformed.getMessage(), malformed);
         }
     }
 

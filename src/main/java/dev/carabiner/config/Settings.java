@@ -259,7 +259,9 @@ final class Settings {
             String name = String.valueOf(part.getFileName());
             if (VARIABLE.matcher(name).find() || (part.getParent() == null && name.startsWith("~"))) {
                 throw refused(
-                        key, expected + ", with " + name + " written out; only ~/ is expanded, to the home directory");
+                        key,
+                        expected + ", with " + name
+                                + " written out, or a path that exists; only ~/ is expanded, to the home directory");
             }
         }
         return path;

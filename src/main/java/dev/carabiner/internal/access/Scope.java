@@ -4,6 +4,7 @@ import dev.carabiner.internal.values.LockName;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -20,6 +21,8 @@ public record Scope(Right right, String prefix) {
     /** Finds the gap before a further scope. A name such as {@code a,b} may have a comma too. */
     private static final Pattern JOINT = Pattern.compile(
             "(?i)[,; ](?=(?:(?:lock|counter):(?:read|write)|ring:read|entity:send|admin)(?:[:,; ]|$))|,$");
+
+    private static final Pattern STAR_AT_END = Pattern.compile("(\\w+:(?:read|write|send)[^*]*?):?\\.?\\*+");
 
     public Scope {
         if (!right.isOnNames() && !prefix.isEmpty()) {
@@ -86,7 +89,9 @@ public record Scope(Right right, String prefix) {
                             .map(part -> shown(part.replaceFirst("[,; ]$", "")))
                             .collect(Collectors.joining(" and "));
         } else if (text.contains("*")) {
-            meant = "a prefix without *, such as " + shown(text.replaceFirst("(?s)(?:(?<=read|write|send):)?\\*.*", ""))
+            // Only a star at the end has a prefix that grants the same.
+            Matcher pattern = STAR_AT_END.matcher(text);
+            meant = "a prefix without *, such as " + (pattern.matches() ? shown(pattern.group(1)) : "lock:read:orders/")
                     + "; it covers every name that begins with it";
         } else {
             return Optional.empty();

@@ -6,7 +6,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Bounds what waits in the queue of a context, in number and in bytes. Thread-safe. */
 public final class ByteBudget {
-    private static final long BYTES = 64 << 20;
+    /** An eighth of the heap, but room for the largest message. */
+    private static final long BYTES = Math.clamp(Runtime.getRuntime().maxMemory() / 8, 16 << 20, 64 << 20);
     /** What a message takes besides its body. So at most 131,072 messages wait. */
     private static final int OVERHEAD = 512;
 

@@ -5,50 +5,64 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Bounds the memory of the parsed JSON that waits in one queue. A tree can take forty times the
- * bytes of its text. Ordinary requests are too small to count, and so are never refused here.
- * Thread-safe.
+ * bytes of its text. A plain request is too small to count. Thread-safe.
  */
 public final class JsonBudget {
     private static final int FREE_BYTES = 2_000;
+    /** More than any valid acquire takes. */
+    private static final int WIDE_BYTES = 64 << 10;
+
     private static final int VALUE_BYTES = 64;
     /** The event bus brings any object. Deeper levels do not count, and are refused later. */
     private static final int DEPTH_LIMIT = 100;
 
     private final long limitBytes;
-    private final AtomicLong usedBytes = new AtomicLong();
-    /** Renewals and releases have a budget of their own, which no other request can spend. */
-    private final AtomicLong urgentBytes = new AtomicLong();
+    private final long wideLimitBytes;
+    private final Map<Kind, AtomicLong> usedBytes = new ConcurrentHashMap<>();
 
-    /** Returns a budget of a 32nd of the heap. The last request that fits may exceed it. */
-    public static JsonBudget ofHeap() {
-        return new JsonBudget(Runtime.getRuntime().maxMemory() / 32);
+    /** Each kind has a budget of its own, so that wide requests keep out no renewal or acquire. */
+    private record Kind(boolean isUrgent, boolean isWide) {}
+
+    /** Returns a budget of this part of the heap, and of a sixteenth for wide requests. */
+    public static JsonBudget ofHeap(int parts) {
+        long heap = Runtime.getRuntime().maxMemory();
+        return new JsonBudget(heap / parts, heap / 16);
     }
 
-    JsonBudget(long limitBytes) {
+    JsonBudget(long limitBytes, long wideLimitBytes) {
         this.limitBytes = limitBytes;
+        this.wideLimitBytes = wideLimitBytes;
     }
 
     /**
-     * Takes room for the JSON of a request, and returns what gives it back.
+     * Takes room for the JSON of a request, and returns what gives it back. The last request that
+     * gets room may exceed it.
      *
      * @throws OperationFailure {@code too_many}
      */
     public Runnable take(String op, Object json) {
-        long bytes = bytes(json, DEPTH_LIMIT) - FREE_BYTES;
-        if (bytes <= 0) {
+        long bytes = countedBytes(json);
+        if (bytes == 0) {
             return () -> {};
         }
-        AtomicLong used = RenewalsAndReleases.includes(op) ? urgentBytes : usedBytes;
-        if (used.getAndAdd(bytes) >= limitBytes) {
+        Kind kind = new Kind(RenewalsAndReleases.includes(op), bytes > WIDE_BYTES);
+        AtomicLong used = usedBytes.computeIfAbsent(kind, _ -> new AtomicLong());
+        if (used.getAndAdd(bytes) >= (kind.isWide ? wideLimitBytes : limitBytes)) {
             used.addAndGet(-bytes);
             throw LockFailures.saturated("large requests at this member: too many (expected: fewer at once)");
         }
         return () -> used.addAndGet(-bytes);
+    }
+
+    /** Estimates the memory of a tree, beyond that of a plain request. */
+    public static long countedBytes(@Nullable Object json) {
+        return Math.max(0, bytes(json, DEPTH_LIMIT) - FREE_BYTES);
     }
 
     private static long bytes(@Nullable Object json, int levels) {

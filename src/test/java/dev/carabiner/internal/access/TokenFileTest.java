@@ -221,7 +221,9 @@ class TokenFileTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             lock:write:orders/*               | such as lock:write:orders/;
-            lock:write:orders/**/items        | such as lock:write:orders/;
+            lock:write:orders/.*              | such as lock:write:orders/;
+            lock:write:*/items                | such as lock:read:orders/;
+            lock:*                            | such as lock:read:orders/;
             lock:write:*                      | such as lock:write;
             lock:write:a/,lock:read:a/        | separately: lock:write:a/ and lock:read:a/)
             lock:write:a/, ring:read          | separately: lock:write:a/ and ring:read)

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class JsonBudgetTest {
     private static final JsonObject WIDE = new JsonObject("{\"a\":[" + "{},".repeat(2_000) + "{}]}");
 
-    private final JsonBudget budget = new JsonBudget(100_000);
+    private final JsonBudget budget = new JsonBudget(100_000, 100_000);
 
     @Test
     void take_whileAWideTreeWaits_isRefusedUntilThatLeaves() {
@@ -29,6 +29,9 @@ class JsonBudgetTest {
                             "lock.acquire",
                             JsonObject.of("lock", "orders/42", "leaseId", "x".repeat(64), "wait", 5_000));
                     budget.take("lock.renewAll", WIDE);
+                    budget.take("lock.acquire", new JsonObject("{\"metadata\":{\"a\":[" + "0,".repeat(500) + "0]}}"));
+                    budget.take(
+                            "lock.renewAll", new JsonObject("{\"leases\":[" + "{\"lock\":\"a\"},".repeat(50) + "{}]}"));
                 })
                 .doesNotThrowAnyException();
     }

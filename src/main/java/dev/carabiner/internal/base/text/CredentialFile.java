@@ -79,7 +79,8 @@ public final class CredentialFile implements WatchedCredential {
             throw unusable("it is empty");
         }
         if (!TOKEN.matcher(text).matches()) {
-            throw unusable("it has several words, or characters other than visible ASCII");
+            throw unusable(
+                    "it has several words, or characters other than visible ASCII; UTF-16 needs a byte order mark");
         }
         return text;
     }

@@ -39,7 +39,9 @@ public final class FileText {
     /** Decodes UTF-8, or the encoding that a byte order mark names. Never fails. */
     public static FileText of(byte[] bytes) {
         // The reader only names the encoding. It would refuse a file for one comment in Windows-1252.
-        try (var reader = new YamlUnicodeReader(new ByteArrayInputStream(bytes))) {
+        byte[] start = {' ', ' ', ' ', ' '}; // It would fill a short file with zeros, and see UTF-32.
+        System.arraycopy(bytes, 0, start, 0, Math.min(bytes.length, start.length));
+        try (var reader = new YamlUnicodeReader(new ByteArrayInputStream(start))) {
             var _ = reader.read(new char[0]);
             return new FileText(bytes.clone(), reader.getEncoding());
         } catch (IOException impossible) {

@@ -35,6 +35,7 @@ final class EntityInbox {
     /** The key of a question for the openings, if the sender knows that they may have a least depth. */
     static final String ALL_OPENINGS = "depths";
 
+    private static final String FULL = "too many bytes of messages wait at the host (expected: fewer in flight)";
     private static final DeliveryOptions DEFAULTS = new DeliveryOptions();
 
     private final KeyedMember member;
@@ -56,6 +57,14 @@ final class EntityInbox {
         Future<?> deliverTo(Entity entity, KeyedDelivery answerable);
     }
 
+    /** A call that keeps so many more bytes than the text of its message. */
+    record Weighed(Call call, int bytes) implements Call {
+        @Override
+        public Future<?> deliverTo(Entity entity, KeyedDelivery answerable) {
+            return call.deliverTo(entity, answerable);
+        }
+    }
+
     EntityInbox(KeyedMember member, String address, Context context, EntityHost host, Reader reader) {
         this.member = member;
         this.address = address;
@@ -67,7 +76,7 @@ final class EntityInbox {
     /** Accepts a message on any thread, and keeps the order of those from one thread. */
     void offer(KeyedDelivery delivery) {
         if (!unanswered.take(delivery.key(), delivery.content().bytes())) {
-            delivery.sender().fail(REFUSED, "too many bytes of messages wait at the host (expected: fewer in flight)");
+            delivery.sender().fail(REFUSED, FULL);
             return;
         }
         Arrived message = new Arrived(delivery);
@@ -93,6 +102,7 @@ final class EntityInbox {
     private final class Arrived implements EntityMessage, ReturnPath {
         private KeyedDelivery delivery;
         private @Nullable Call call;
+        private int parsedBytes;
         private final long deadlineNanos;
         private final AtomicReference<@Nullable Runnable> answered = new AtomicReference<>();
 
@@ -106,11 +116,25 @@ final class EntityInbox {
             try {
                 call = reader.read(delivery);
             } catch (RuntimeException unreadable) {
-                unanswered.free(delivery.key(), delivery.content().bytes());
+                free();
                 delivery.fail(ErrorCode.BAD_REQUEST.status(), String.valueOf(unreadable.getMessage()));
                 return;
             }
+            if (call instanceof Weighed(Call _, int bytes) && bytes > 0) {
+                if (!unanswered.take(delivery.key(), bytes)) {
+                    fail(EntityMessage.Failure.REFUSED, FULL);
+                    return;
+                }
+                parsedBytes = bytes;
+            }
             host.offer(this);
+        }
+
+        private void free() {
+            unanswered.free(delivery.key(), delivery.content().bytes());
+            if (parsedBytes > 0) {
+                unanswered.free(delivery.key(), parsedBytes);
+            }
         }
 
         @Override
@@ -161,7 +185,7 @@ final class EntityInbox {
 
         @Override
         public void respond(AsyncResult<?> outcome) {
-            unanswered.free(delivery.key(), delivery.content().bytes());
+            free();
             Runnable explicit = answered.get();
             try {
                 if (explicit != null) {
@@ -180,7 +204,7 @@ final class EntityInbox {
 
         @Override
         public void fail(EntityMessage.Failure how, String why) {
-            unanswered.free(delivery.key(), delivery.content().bytes());
+            free();
             long version = member.routes().version();
             switch (how) {
                 case MOVED -> KeyedRefusals.tell(delivery.sender(), KeyedRefusals.unavailable(why, version));

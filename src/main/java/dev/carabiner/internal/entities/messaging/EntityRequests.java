@@ -37,7 +37,7 @@ public final class EntityRequests {
     private final KeyedMessaging messaging;
     private final Context context;
     private final HostSurvey survey;
-    private final JsonBudget queued = JsonBudget.ofHeap();
+    private final JsonBudget queued = JsonBudget.ofHeap(16);
 
     // Owned by that context.
     private final Map<String, Name> names = new HashMap<>();

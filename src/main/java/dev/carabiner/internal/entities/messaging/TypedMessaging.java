@@ -11,6 +11,7 @@ import dev.carabiner.TypedEntity;
 import dev.carabiner.internal.entities.typed.TypedInstance;
 import dev.carabiner.internal.mapping.TypedMessages;
 import dev.carabiner.internal.protocol.EntityArgs;
+import dev.carabiner.internal.protocol.JsonBudget;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.DeliveryOptions;
 import java.time.Duration;
@@ -25,6 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param <R> the type of the replies
  */
 public final class TypedMessaging<M, R> implements TypedEntities<M, R> {
+    /** The most that a parsed message counts for, so that the widest one fits the smallest heap. */
+    private static final int PARSED_LIMIT = 12 << 20;
 
     private final TypedMessages<M, R> messages;
     private final EntityMessaging entities;
@@ -53,7 +56,9 @@ public final class TypedMessaging<M, R> implements TypedEntities<M, R> {
             ClientMessage message = ClientMessage.decode(delivery.body());
             Function<Entity, Future<Object>> call =
                     TypedInstance.read(open, message.json(), Optional.of(message.caller()));
-            return (entity, answerable) -> call.apply(entity).map(ClientMessage::encodeReply);
+            return new EntityInbox.Weighed(
+                    (entity, answerable) -> call.apply(entity).map(ClientMessage::encodeReply),
+                    (int) Math.min(JsonBudget.countedBytes(message.json()), PARSED_LIMIT));
         };
     }
 

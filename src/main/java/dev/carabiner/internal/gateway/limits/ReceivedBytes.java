@@ -13,6 +13,7 @@ import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
+import io.vertx.core.http.HttpServerRequest;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
@@ -42,13 +43,15 @@ public final class ReceivedBytes extends ChannelDuplexHandler {
 
     private long decoded;
     private long undecoded;
+    /** The most undecoded bytes since there were none: one byte keeps the whole buffer of frames. */
+    private long buffered;
     /** The lines that the decoder has not passed on. It makes objects of each header at once. */
     private long lines;
 
     private boolean isSocket;
     /** The fragments that a socket keeps until their message is whole. */
     private long fragments;
-    /** The buffer of the decoder keeps its greatest size, and a WebSocket keeps its handshake. */
+    /** The buffer for headers keeps its greatest size. */
     private long longestHead;
 
     private @Nullable Runnable eviction;
@@ -75,6 +78,13 @@ public final class ReceivedBytes extends ChannelDuplexHandler {
         eviction = action;
     }
 
+    /** Drops the headers of a handshake, which Vert.x would keep for the life of its socket. */
+    public void dropHeaders(HttpServerRequest handshake) {
+        handshake.headers().clear();
+        longestHead = handshake.uri().length();
+        report();
+    }
+
     /** Notes that a socket has taken a frame, and how many bytes of fragments it keeps now. */
     public void frameTaken(int payloadBytes, int keptBytes) {
         decoded -= payloadBytes + FRAME_OVERHEAD_BYTES;
@@ -87,7 +97,7 @@ public final class ReceivedBytes extends ChannelDuplexHandler {
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
-        undecoded = 0;
+        undecoded = message instanceof WebSocketFrame frame ? undecoded - wireBytes(frame) : 0;
         if (message instanceof HttpRequest request) {
             long head = request.uri().length();
             lines -= 2; // The request line, and the blank one.
@@ -128,6 +138,12 @@ public final class ReceivedBytes extends ChannelDuplexHandler {
         }
     }
 
+    /** With its header and mask: see RFC 6455, section 5.2. */
+    private static int wireBytes(WebSocketFrame frame) {
+        int payload = frame.content().readableBytes();
+        return payload + (payload < 126 ? 6 : payload < 65_536 ? 8 : 14);
+    }
+
     private void addToRequest(long bytes) {
         if (!requests.isEmpty()) { // Vert.x drops the rest of a request that has its response.
             requests.add(requests.removeLast() + bytes);
@@ -145,7 +161,7 @@ public final class ReceivedBytes extends ChannelDuplexHandler {
 
     private void report() {
         if (channel.isOpen()) {
-            long bytes = undecoded + lines * FIELD_OVERHEAD_BYTES + decoded + fragments + longestHead;
+            long bytes = buffered + lines * FIELD_OVERHEAD_BYTES + decoded + fragments + longestHead;
             budget.set(this, GROWTH * bytes - FREE_BYTES);
         }
     }
@@ -156,7 +172,10 @@ public final class ReceivedBytes extends ChannelDuplexHandler {
             ByteBuf bytes = (ByteBuf) message;
             undecoded += bytes.readableBytes();
             lines += isSocket ? 0 : lines(bytes);
+            long most = Math.max(buffered, undecoded);
+            buffered = 0;
             context.fireChannelRead(message);
+            buffered = isSocket && undecoded != 0 ? most : undecoded;
             report();
             budget.enforce();
         }

@@ -8,6 +8,7 @@ import dev.carabiner.internal.gateway.ObservedOperations;
 import dev.carabiner.internal.gateway.RawRoute;
 import dev.carabiner.internal.gateway.limits.ConcurrencyLimit;
 import dev.carabiner.internal.gateway.limits.ConnectionLimiter;
+import dev.carabiner.internal.gateway.limits.ReceivedBytes;
 import dev.carabiner.internal.protocol.BadRequests;
 import dev.carabiner.internal.vertx.Channels;
 import dev.carabiner.internal.vertx.Contexts;
@@ -122,7 +123,10 @@ public final class WebSocketGateway {
             // Set here and not in the options of the server, which may belong to an application.
             subprotocol.name().ifPresent(name -> request.response().putHeader(SUBPROTOCOL, name));
             request.toWebSocket()
-                    .onSuccess(socket -> begin(request.connection(), socket, principal, subprotocol))
+                    .onSuccess(socket -> {
+                        ReceivedBytes.of(channel(request.connection())).ifPresent(count -> count.dropHeaders(request));
+                        begin(request.connection(), socket, principal, subprotocol);
+                    })
                     .onFailure(refused -> exchange.fail(notUnderstood()));
         }
     }

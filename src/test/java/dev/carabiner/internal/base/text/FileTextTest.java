@@ -17,6 +17,7 @@ class FileTextTest {
         FileText file = FileText.of((mark + TEXT).getBytes(charset));
 
         assertThat(file.text()).isEqualTo(TEXT);
+        assertThat(FileText.of(mark.getBytes(charset)).text()).isEmpty();
         assertThat(file.replace(19, 20, "ä").bytes()).isEqualTo((mark + TEXT.replace(": a", ": ä")).getBytes(charset));
     }
 

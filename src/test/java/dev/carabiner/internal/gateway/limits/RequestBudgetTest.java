@@ -11,7 +11,8 @@ import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpRequestDecoder;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
-import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
+import io.netty.handler.codec.http.websocketx.WebSocket13FrameDecoder;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -73,12 +74,9 @@ class RequestBudgetTest {
     @Test
     void frames_countUntilTheSocketTakesThem() {
         for (String name : List.of("reading", "paused")) {
-            EmbeddedChannel channel = connect(name);
+            EmbeddedChannel channel = socket(name);
             for (int i = 0; i < 2; i++) {
-                channel.pipeline()
-                        .context(HttpRequestDecoder.class)
-                        .fireChannelRead(new TextWebSocketFrame("x".repeat(40_000)));
-                send(channel, "");
+                channel.writeInbound(Unpooled.buffer().writeBytes(frame(40_000)));
                 if (name.equals("reading")) {
                     ReceivedBytes.of(channel).orElseThrow().frameTaken(40_000, 0);
                 }
@@ -86,6 +84,33 @@ class RequestBudgetTest {
         }
 
         assertThat(evicted).containsExactly("paused");
+    }
+
+    @Test
+    void buffer_ofATakenFrame_countsWhileTheNextOneHasBegunInIt() {
+        for (String name : List.of("whole", "begun", "last")) {
+            EmbeddedChannel channel = socket(name);
+            int more = name.equals("whole") ? 0 : 10;
+            channel.writeInbound(Unpooled.buffer().writeBytes(frame(20_000)).writeBytes(frame(100), 0, more));
+            ReceivedBytes.of(channel).orElseThrow().frameTaken(20_000, 0);
+        }
+
+        assertThat(evicted).containsExactly("begun");
+    }
+
+    private static byte[] frame(int payload) {
+        ByteBuffer frame = ByteBuffer.allocate(payload + 8).put((byte) 0x81);
+        return (payload < 126
+                        ? frame.put((byte) (0x80 | payload))
+                        : frame.put((byte) 0xFE).putShort((short) payload))
+                .array();
+    }
+
+    private EmbeddedChannel socket(String name) {
+        EmbeddedChannel channel = connect(name);
+        respond(channel, HttpResponseStatus.SWITCHING_PROTOCOLS);
+        channel.pipeline().replace(HttpRequestDecoder.class, null, new WebSocket13FrameDecoder(true, false, 65_536));
+        return channel;
     }
 
     private EmbeddedChannel connect(String name) {

@@ -10,6 +10,7 @@ import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -142,6 +143,15 @@ final class HeavyCrowd {
                     upgrade(peer, LONG_HEADER);
                     peer.send(new byte[] {(byte) 0x81, (byte) 0xFE, (byte) 0xFF, (byte) 0xFF, 0, 0, 0, 0});
                     peer.send(new byte[65_000]);
+                    count("close " + peer.readCloseCode());
+                }),
+                new Wave("frames with the start of the next", 3_500, peer -> {
+                    upgrade(peer);
+                    byte[] head = {(byte) 0x81, (byte) 0xFE, (byte) 0xFD, (byte) 0xE8, 0, 0, 0, 0};
+                    peer.send(ByteBuffer.allocate(65_018)
+                            .put(head)
+                            .put(65_008, head)
+                            .array());
                     count("close " + peer.readCloseCode());
                 }),
                 new Wave("frames beyond the limit", 100, peer -> {
