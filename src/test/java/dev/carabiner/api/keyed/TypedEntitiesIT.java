@@ -32,6 +32,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntFunction;
@@ -310,6 +311,38 @@ final class TypedEntitiesIT {
         end.complete();
         await(slowHost.close());
         assertThat(story).containsOnlyOnce("once").doesNotContain("never");
+    }
+
+    record Item(Optional<String> note) {}
+
+    record Batch(List<Item> items) {}
+
+    @Test
+    void wideMessages_thatAHostKeeps_countWithTheirParsedSize() {
+        EntityType<Batch, Void> wide =
+                EntityType.of(name + "-wide", Batch.class, Void.class).openToClients(Batch.class);
+        Promise<Void> end = Promise.promise();
+        var wideHost = cluster.member(0)
+                .keyed()
+                .entities(
+                        wide,
+                        ONE,
+                        context -> Future.succeededFuture(batch -> {
+                            story.add("batch");
+                            return end.future();
+                        }));
+        awaitRoutes(wide.name());
+        // 372 kB of text and 8 MB as a tree, so that nine exceed the 64 MiB of a host.
+        String body = "{'wait':500,'message':{'items':[" + "{},".repeat(124_000) + "{}]}}";
+
+        awaitUntil(
+                "a refusal",
+                () -> post(wide.name(), "key" + story.size(), body).body().contains("too many bytes")
+                        || story.size() > 9);
+
+        assertThat(story).hasSizeLessThan(9);
+        end.complete();
+        await(wideHost.close());
     }
 
     @Test

@@ -22,15 +22,16 @@ class JsonBudgetTest {
 
     @Test
     void take_ofAnOrdinaryRequestOrARenewal_isNotRefusedForOthers() {
-        budget.take("lock.acquire", WIDE);
+        var _ = budget.take("lock.acquire", WIDE);
 
         assertThatCode(() -> {
-                    budget.take(
+                    var _ = budget.take(
                             "lock.acquire",
                             JsonObject.of("lock", "orders/42", "leaseId", "x".repeat(64), "wait", 5_000));
-                    budget.take("lock.renewAll", WIDE);
-                    budget.take("lock.acquire", new JsonObject("{\"metadata\":{\"a\":[" + "0,".repeat(500) + "0]}}"));
-                    budget.take(
+                    var _ = budget.take("lock.renewAll", WIDE);
+                    var _ = budget.take(
+                            "lock.acquire", new JsonObject("{\"metadata\":{\"a\":[" + "0,".repeat(500) + "0]}}"));
+                    var _ = budget.take(
                             "lock.renewAll", new JsonObject("{\"leases\":[" + "{\"lock\":\"a\"},".repeat(50) + "{}]}"));
                 })
                 .doesNotThrowAnyException();

@@ -7,7 +7,7 @@ package dev.carabiner.internal.base.binary;
  *
  * <p>Each release knows its own format and the one of the release before, so that members can be
  * replaced one after the other. To change a format, increase {@link #NEWEST} and {@link #OLDEST},
- * write the new form only if {@link BinaryWriter#format} allows it, and delete what no release in the
+ * write the new form only if the format in use allows it, and delete what no release in the
  * new range needs.
  *
  * <p>Journals hold registers and entries in the formats from 3 on, and every release opens them. So

@@ -52,7 +52,7 @@ class RequestBudgetTest {
             respond(answered, HttpResponseStatus.OK);
             EmbeddedChannel closed = connect("closed");
             send(closed, UPLOAD);
-            closed.close();
+            closed.finishAndReleaseAll();
         }
 
         assertThat(evicted).isEmpty();

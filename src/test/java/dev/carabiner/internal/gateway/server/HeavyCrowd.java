@@ -135,18 +135,18 @@ final class HeavyCrowd {
                     }
                 }),
                 new Wave("fragments without their end", 3_500, peer -> {
-                    upgrade(peer);
+                    var _ = upgrade(peer);
                     peer.sendFrame(false, RawPeer.TEXT, new byte[65_000]);
                     count("close " + peer.readCloseCode());
                 }),
                 new Wave("frames without their end", 3_500, peer -> {
-                    upgrade(peer, LONG_HEADER);
+                    var _ = upgrade(peer, LONG_HEADER);
                     peer.send(new byte[] {(byte) 0x81, (byte) 0xFE, (byte) 0xFF, (byte) 0xFF, 0, 0, 0, 0});
                     peer.send(new byte[65_000]);
                     count("close " + peer.readCloseCode());
                 }),
                 new Wave("frames with the start of the next", 3_500, peer -> {
-                    upgrade(peer);
+                    var _ = upgrade(peer);
                     byte[] head = {(byte) 0x81, (byte) 0xFE, (byte) 0xFD, (byte) 0xE8, 0, 0, 0, 0};
                     peer.send(ByteBuffer.allocate(65_018)
                             .put(head)
@@ -155,7 +155,7 @@ final class HeavyCrowd {
                     count("close " + peer.readCloseCode());
                 }),
                 new Wave("frames beyond the limit", 100, peer -> {
-                    upgrade(peer);
+                    var _ = upgrade(peer);
                     peer.sendFrame(true, RawPeer.TEXT, new byte[1 << 20]);
                     count("close " + peer.readCloseCode());
                 }));

@@ -102,7 +102,7 @@ class HeavyRequestsIT {
 
             assertThat(idle.getLast().isClosedByPeer()).isTrue();
             assertThat(Path.of("/proc/" + member.pid() + "/fd").toFile().list()).hasSizeLessThan(900);
-            call(bystander, "renew", renewal(lease));
+            var _ = call(bystander, "renew", renewal(lease));
             assertThat(Files.readString(log))
                     .containsPattern("limits.connections: lowered from 20000 to \\d{3}, .* raise ulimit -n")
                     .doesNotContain("Too many open files");
@@ -120,7 +120,7 @@ class HeavyRequestsIT {
             LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
             isLast = over.get();
             long start = System.nanoTime();
-            call(peer, "renew", renewal(lease));
+            var _ = call(peer, "renew", renewal(lease));
             slowest = Math.max(slowest, System.nanoTime() - start);
         }
         return TimeUnit.NANOSECONDS.toMillis(slowest);
