@@ -93,7 +93,7 @@ public final class MemberOperations implements Operations {
     private final EntityRequests entities;
     private final CounterOperations counters;
     private final RequestPacer pacer;
-    private final JsonBudget queued = JsonBudget.ofHeap(8);
+    private final JsonBudget queued = JsonBudget.ofHeap(16);
 
     public MemberOperations(
             Vertx vertx,

@@ -71,8 +71,9 @@ public final class JsonBudget {
             case JsonObject object -> bytes = bytes(object.getMap(), levels);
             case JsonArray array -> bytes = bytes(array.getList(), levels);
             case String text -> bytes += (long) Character.BYTES * text.length();
+            // A map keeps the view of its entries, which would add half to an empty one.
             case Map<?, ?> fields
-            when levels > 0 -> {
+            when levels > 0 && !fields.isEmpty() -> {
                 for (Map.Entry<?, ?> field : fields.entrySet()) {
                     bytes += bytes(field.getKey(), 0) + bytes(field.getValue(), levels - 1);
                 }

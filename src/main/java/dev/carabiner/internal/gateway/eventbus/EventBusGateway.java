@@ -57,7 +57,7 @@ public final class EventBusGateway {
     private final Session session;
     private final Context context;
     private final AwaitedReplies replies = new AwaitedReplies();
-    private final JsonBudget retained = JsonBudget.ofHeap(4); // As much as the waits have.
+    private final JsonBudget retained = JsonBudget.ofHeap(8); // Waits stay in it.
     private final MessageConsumer<Object> consumer;
 
     private EventBusGateway(Vertx vertx, ObservedOperations operations, Caller caller) {

@@ -31,6 +31,10 @@ public final class ReceivedBytes extends ChannelDuplexHandler {
     /** Buffers grow by doubling. */
     private static final int GROWTH = 2;
 
+    // A read beyond these can become twenty times its size: tiny frames, headers or requests.
+    private static final int PLAIN_FRAME_BYTES = 512;
+    private static final int PLAIN_LINES = 50;
+
     private static final int REQUEST_OVERHEAD_BYTES = 1_000;
     private static final int FIELD_OVERHEAD_BYTES = 60;
     private static final int FRAME_OVERHEAD_BYTES = 60;
@@ -130,6 +134,10 @@ public final class ReceivedBytes extends ChannelDuplexHandler {
         var _ = context.write(message, promise);
     }
 
+    Channel channel() {
+        return channel;
+    }
+
     void evict() {
         if (eviction == null) {
             Channels.cut(channel);
@@ -170,8 +178,16 @@ public final class ReceivedBytes extends ChannelDuplexHandler {
         @Override
         public void channelRead(ChannelHandlerContext context, Object message) {
             ByteBuf bytes = (ByteBuf) message;
+            long newLines = isSocket ? 0 : lines(bytes);
+            if (budget.isOverdrawn()
+                    && (isSocket ? bytes.readableBytes() > PLAIN_FRAME_BYTES : newLines > PLAIN_LINES)) {
+                bytes.release();
+                evict();
+                Channels.cut(channel);
+                return;
+            }
             undecoded += bytes.readableBytes();
-            lines += isSocket ? 0 : lines(bytes);
+            lines += newLines;
             long most = Math.max(buffered, undecoded);
             buffered = 0;
             context.fireChannelRead(message);

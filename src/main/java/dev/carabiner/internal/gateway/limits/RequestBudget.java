@@ -18,6 +18,8 @@ public final class RequestBudget {
     private final LogRate warnings = LogRate.onceAMinute();
     private final SequencedMap<ReceivedBytes, Long> slowestFirst = new LinkedHashMap<>();
     private long usedBytes;
+    /** The bytes of connections that were reset in this iteration. Netty frees them only after it. */
+    private long closingBytes;
 
     public RequestBudget(long limitBytes) {
         this.limitBytes = limitBytes;
@@ -29,10 +31,20 @@ public final class RequestBudget {
         usedBytes += Math.max(bytes, 0) - (before == null ? 0 : before);
     }
 
+    /** Whether resets have stopped to help, until the next iteration of the event loop. */
+    boolean isOverdrawn() {
+        return closingBytes > limitBytes / 2;
+    }
+
     void enforce() {
         while (usedBytes > limitBytes) {
             ReceivedBytes slowest = slowestFirst.firstEntry().getKey();
+            long bytes = slowestFirst.firstEntry().getValue();
             slowest.evict();
+            if (!slowest.channel().isOpen()) {
+                closingBytes += bytes;
+                slowest.channel().eventLoop().execute(() -> closingBytes -= bytes);
+            }
             set(slowest, 0);
             if (warnings.allows(System.nanoTime())) {
                 LOG.log(

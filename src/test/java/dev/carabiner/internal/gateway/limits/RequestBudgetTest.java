@@ -45,6 +45,23 @@ class RequestBudgetTest {
     }
 
     @Test
+    void read_ofManyLines_isNotDecodedUntilEvictedConnectionsAreFreed() {
+        String headers = "GET / HTTP/1.1\r\n" + "a:b\r\n".repeat(500);
+        EmbeddedChannel first = connect("first");
+        // An embedded channel frees everything as it closes, so this one is closed but runs no task.
+        ReceivedBytes.of(first).orElseThrow().onEviction(() -> first.unsafe().close(first.voidPromise()));
+        send(first, headers);
+        send(connect("second"), headers);
+
+        send(connect("third"), headers);
+        send(connect("ordinary"), "GET / HTTP/1.1\r\nHost: localhost\r\n\r\n");
+        first.runPendingTasks();
+        send(connect("later"), "GET / HTTP/1.1\r\n" + "a:b\r\n".repeat(60));
+
+        assertThat(evicted).containsExactly("third");
+    }
+
+    @Test
     void request_withItsResponseOrWithoutItsConnection_countsNoMore() {
         EmbeddedChannel answered = connect("answered");
         for (int i = 0; i < 10; i++) {
