@@ -5,7 +5,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Optional;
 
-/** Reads IP addresses. Never resolves a name: whoever has sent it controls what it resolves to. */
+/** Reads IP addresses. Never resolves a name: its sender controls what it resolves to. */
 public final class IpLiteral {
     private IpLiteral() {}
 

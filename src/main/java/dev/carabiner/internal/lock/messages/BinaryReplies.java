@@ -33,7 +33,40 @@ final class BinaryReplies {
     private BinaryReplies() {}
 
     static void write(BinaryWriter out, LockReply reply) {
-        reply.match(new ReplyWriter(out));
+        switch (reply) {
+            case LockReply.Granted granted ->
+                out.tag(GRANTED).number(granted.token().value()).number(granted.ttlMillis());
+            case LockReply.Queued queued -> BinaryLocks.writeTicket(out.tag(QUEUED), queued.ticket());
+            case LockReply.Renewed renewed ->
+                out.tag(RENEWED).number(renewed.token().value()).number(renewed.ttlMillis());
+            case LockReply.Each each -> out.tag(EACH).list(each.replies(), BinaryReplies::write);
+            case LockReply.Released released ->
+                out.tag(RELEASED).number(released.token().value());
+            case LockReply.Downgraded downgraded ->
+                out.tag(DOWNGRADED).number(downgraded.token().value());
+            case LockReply.Cancelled cancelled ->
+                out.tag(CANCELLED)
+                        .flag(cancelled.ended())
+                        .flag(cancelled.stillExists())
+                        .optional(cancelled.token(), BinaryLocks::writeToken);
+            case LockReply.Broken broken ->
+                out.tag(BROKEN)
+                        .list(
+                                broken.leases(),
+                                (w, lease) -> w.number(lease.token().value()).text(lease.holder()));
+            case LockReply.Document document -> writeView(out.tag(DOCUMENT), document.view());
+            case LockReply.Checked checked ->
+                out.tag(CHECKED).flag(checked.current()).number(checked.newest().value());
+            case LockReply.Names names ->
+                out.tag(NAMES)
+                        .list(names.names(), (w, name) -> w.text(name.value()))
+                        .flag(names.more());
+            case LockReply.Refused refused -> {
+                BinaryLocks.writeConstant(out.tag(REFUSED), refused.reason());
+                out.text(refused.message()).optional(refused.view(), BinaryReplies::writeView);
+            }
+            case LockReply.Moved moved -> out.tag(MOVED).number(moved.ringVersion());
+        }
     }
 
     static LockReply read(BinaryReader in) {
@@ -63,7 +96,24 @@ final class BinaryReplies {
     }
 
     static void writePush(BinaryWriter out, Push push) {
-        push.match(new PushWriter(out));
+        switch (push) {
+            case Push.GrantedFromQueue granted -> {
+                BinaryLocks.writeInvocation(out.tag(GRANTED_FROM_QUEUE), granted.invocation());
+                BinaryLocks.writeKey(out, granted.key());
+                BinaryLocks.writeTicket(out.number(granted.token().value()), granted.ticket());
+            }
+            case Push.WaitEnded ended -> {
+                BinaryLocks.writeInvocation(out.tag(WAIT_ENDED), ended.invocation());
+                BinaryLocks.writeKey(out, ended.key());
+                BinaryLocks.writeConstant(out, ended.reason());
+                out.text(ended.message());
+            }
+            case Push.LeaseLost lost -> {
+                BinaryLocks.writeKey(out.tag(LEASE_LOST).id(lost.coordinator()), lost.key());
+                BinaryLocks.writeConstant(out.number(lost.token().value()), lost.loss());
+                out.text(lost.reason());
+            }
+        }
     }
 
     static Push readPush(BinaryReader in) {
@@ -137,110 +187,5 @@ final class BinaryReplies {
                 in.list(r -> new LockView.Holder(BinaryLocks.readLease(r), r.number(), r.number())),
                 in.list(r -> new LockView.Waiter(BinaryLocks.readRequest(r), r.number())),
                 in.smallNumber());
-    }
-
-    /** Writes the fields of one reply, after its kind. */
-    private record ReplyWriter(BinaryWriter out) implements LockReply.Cases<BinaryWriter> {
-        @Override
-        public BinaryWriter granted(LockReply.Granted reply) {
-            return out.tag(GRANTED).number(reply.token().value()).number(reply.ttlMillis());
-        }
-
-        @Override
-        public BinaryWriter queued(LockReply.Queued reply) {
-            BinaryLocks.writeTicket(out.tag(QUEUED), reply.ticket());
-            return out;
-        }
-
-        @Override
-        public BinaryWriter renewed(LockReply.Renewed reply) {
-            return out.tag(RENEWED).number(reply.token().value()).number(reply.ttlMillis());
-        }
-
-        @Override
-        public BinaryWriter each(LockReply.Each reply) {
-            return out.tag(EACH).list(reply.replies(), BinaryReplies::write);
-        }
-
-        @Override
-        public BinaryWriter released(LockReply.Released reply) {
-            return out.tag(RELEASED).number(reply.token().value());
-        }
-
-        @Override
-        public BinaryWriter downgraded(LockReply.Downgraded reply) {
-            return out.tag(DOWNGRADED).number(reply.token().value());
-        }
-
-        @Override
-        public BinaryWriter cancelled(LockReply.Cancelled reply) {
-            return out.tag(CANCELLED)
-                    .flag(reply.ended())
-                    .flag(reply.stillExists())
-                    .optional(reply.token(), BinaryLocks::writeToken);
-        }
-
-        @Override
-        public BinaryWriter broken(LockReply.Broken reply) {
-            return out.tag(BROKEN)
-                    .list(
-                            reply.leases(),
-                            (w, lease) -> w.number(lease.token().value()).text(lease.holder()));
-        }
-
-        @Override
-        public BinaryWriter document(LockReply.Document reply) {
-            writeView(out.tag(DOCUMENT), reply.view());
-            return out;
-        }
-
-        @Override
-        public BinaryWriter checked(LockReply.Checked reply) {
-            return out.tag(CHECKED).flag(reply.current()).number(reply.newest().value());
-        }
-
-        @Override
-        public BinaryWriter names(LockReply.Names reply) {
-            return out.tag(NAMES)
-                    .list(reply.names(), (w, name) -> w.text(name.value()))
-                    .flag(reply.more());
-        }
-
-        @Override
-        public BinaryWriter refused(LockReply.Refused reply) {
-            BinaryLocks.writeConstant(out.tag(REFUSED), reply.reason());
-            return out.text(reply.message()).optional(reply.view(), BinaryReplies::writeView);
-        }
-
-        @Override
-        public BinaryWriter moved(LockReply.Moved reply) {
-            return out.tag(MOVED).number(reply.ringVersion());
-        }
-    }
-
-    /** Writes the fields of one push, after its kind. */
-    private record PushWriter(BinaryWriter out) implements Push.Cases<BinaryWriter> {
-        @Override
-        public BinaryWriter grantedFromQueue(Push.GrantedFromQueue push) {
-            BinaryLocks.writeInvocation(out.tag(GRANTED_FROM_QUEUE), push.invocation());
-            BinaryLocks.writeKey(out, push.key());
-            BinaryLocks.writeTicket(out.number(push.token().value()), push.ticket());
-            return out;
-        }
-
-        @Override
-        public BinaryWriter waitEnded(Push.WaitEnded push) {
-            BinaryLocks.writeInvocation(out.tag(WAIT_ENDED), push.invocation());
-            BinaryLocks.writeKey(out, push.key());
-            BinaryLocks.writeConstant(out, push.reason());
-            return out.text(push.message());
-        }
-
-        @Override
-        public BinaryWriter leaseLost(Push.LeaseLost push) {
-            BinaryLocks.writeKey(out.tag(LEASE_LOST).id(push.coordinator()), push.key());
-            BinaryLocks.writeConstant(out.number(push.token().value()), push.loss());
-            return out.text(push.reason());
-        }
     }
 }

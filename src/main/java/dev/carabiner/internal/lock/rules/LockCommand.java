@@ -1,6 +1,5 @@
 package dev.carabiner.internal.lock.rules;
 
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.carabiner.internal.values.FencingToken;
 import dev.carabiner.internal.values.GrantId;
 import dev.carabiner.internal.values.LeaseKey;
@@ -14,13 +13,6 @@ import java.util.OptionalLong;
 public sealed interface LockCommand {
     /** The attempt that sent the command. */
     AttemptId origin();
-
-    /**
-     * Calls the case for this kind of command. A new kind does not compile until every caller
-     * handles it.
-     */
-    @CanIgnoreReturnValue
-    <R> R match(Cases<R> cases);
 
     /**
      * A command that extends, downgrades or ends leases. The ordering rule lets it pass acquires
@@ -43,41 +35,6 @@ public sealed interface LockCommand {
         }
     }
 
-    /** One case per kind of command. */
-    interface Cases<R> {
-        R acquire(Acquire command);
-
-        R renew(Renew command);
-
-        R renewAll(RenewAll command);
-
-        R confirm(Confirm command);
-
-        R release(Release command);
-
-        R releaseAfter(ReleaseAfter command);
-
-        R downgrade(Downgrade command);
-
-        R close(Close command);
-
-        R cancel(Cancel command);
-
-        R withdraw(Withdraw command);
-
-        R breakLeases(Break command);
-
-        R get(Get command);
-
-        R check(Check command);
-
-        R names(Names command);
-
-        R reclaim(Reclaim command);
-
-        R forget(Forget command);
-    }
-
     /**
      * Requests a lease, in a first attempt or a retry.
      *
@@ -98,11 +55,6 @@ public sealed interface LockCommand {
         InvocationId invocationId() {
             return new InvocationId(origin.coordinator(), invocation);
         }
-
-        @Override
-        public <R> R match(Cases<R> cases) {
-            return cases.acquire(this);
-        }
     }
 
     /**
@@ -114,13 +66,7 @@ public sealed interface LockCommand {
      */
     record Renew(
             AttemptId origin, LeaseKey key, Optional<FencingToken> token, OptionalLong ttlMillis, Principal principal)
-            implements OfLease, Renewal {
-
-        @Override
-        public <R> R match(Cases<R> cases) {
-            return cases.renew(this);
-        }
-    }
+            implements OfLease, Renewal {}
 
     /** Renews several leases of the shard, each as {@link Renew} would. Needs format 5. */
     record RenewAll(AttemptId origin, List<GrantId> grants, Principal principal) implements Renewal {
@@ -140,11 +86,6 @@ public sealed interface LockCommand {
         public List<LeaseKey> leases() {
             return grants.stream().map(GrantId::key).toList();
         }
-
-        @Override
-        public <R> R match(Cases<R> cases) {
-            return cases.renewAll(this);
-        }
     }
 
     /**
@@ -160,11 +101,6 @@ public sealed interface LockCommand {
         InvocationId invocationId() {
             return new InvocationId(origin.coordinator(), invocation);
         }
-
-        @Override
-        public <R> R match(Cases<R> cases) {
-            return cases.confirm(this);
-        }
     }
 
     /**
@@ -173,13 +109,7 @@ public sealed interface LockCommand {
      * @param token the grant to end; empty for the newest of that lease id
      */
     record Release(AttemptId origin, LeaseKey key, Optional<FencingToken> token, Principal principal)
-            implements OfLease {
-
-        @Override
-        public <R> R match(Cases<R> cases) {
-            return cases.release(this);
-        }
-    }
+            implements OfLease {}
 
     /**
      * Releases a lease with a minimum hold, during which it still blocks its lock. Needs format 4.
@@ -195,11 +125,6 @@ public sealed interface LockCommand {
                 throw new IllegalArgumentException("after: " + afterMillis + " ms (expected: at least 1)");
             }
         }
-
-        @Override
-        public <R> R match(Cases<R> cases) {
-            return cases.releaseAfter(this);
-        }
     }
 
     /**
@@ -208,12 +133,7 @@ public sealed interface LockCommand {
      * @param token the grant to change; empty for the newest of that lease id
      */
     record Downgrade(AttemptId origin, LeaseKey key, Optional<FencingToken> token, Principal principal)
-            implements OfLease {
-        @Override
-        public <R> R match(Cases<R> cases) {
-            return cases.downgrade(this);
-        }
-    }
+            implements OfLease {}
 
     /**
      * Ends a lease because its client has closed the socket that the lease was bound to.
@@ -221,12 +141,7 @@ public sealed interface LockCommand {
      * @param lastAttempt the coordinator's newest attempt when the socket was closed; later
      *     attempts belong to other sockets
      */
-    record Close(AttemptId origin, LeaseKey key, FencingToken token, long lastAttempt) implements OfLease {
-        @Override
-        public <R> R match(Cases<R> cases) {
-            return cases.close(this);
-        }
-    }
+    record Close(AttemptId origin, LeaseKey key, FencingToken token, long lastAttempt) implements OfLease {}
 
     /**
      * Ends a wait, and the lease that it may have become, at the holder's request.
@@ -235,13 +150,7 @@ public sealed interface LockCommand {
      *     id
      */
     record Cancel(AttemptId origin, LeaseKey key, Optional<FencingToken> token, Principal principal)
-            implements OfLease {
-
-        @Override
-        public <R> R match(Cases<R> cases) {
-            return cases.cancel(this);
-        }
-    }
+            implements OfLease {}
 
     /**
      * Undoes an invocation that its coordinator has not delivered and never will. This ends its
@@ -251,11 +160,6 @@ public sealed interface LockCommand {
     record Withdraw(AttemptId origin, long invocation, LeaseKey key) implements OfLease {
         InvocationId invocationId() {
             return new InvocationId(origin.coordinator(), invocation);
-        }
-
-        @Override
-        public <R> R match(Cases<R> cases) {
-            return cases.withdraw(this);
         }
     }
 
@@ -268,28 +172,13 @@ public sealed interface LockCommand {
         public Break {
             tokens = List.copyOf(tokens);
         }
-
-        @Override
-        public <R> R match(Cases<R> cases) {
-            return cases.breakLeases(this);
-        }
     }
 
     /** Reads the state of a lock. */
-    record Get(AttemptId origin, LockName lock) implements LockCommand {
-        @Override
-        public <R> R match(Cases<R> cases) {
-            return cases.get(this);
-        }
-    }
+    record Get(AttemptId origin, LockName lock) implements LockCommand {}
 
     /** Checks whether a token is current, on behalf of a resource that the lock guards. */
-    record Check(AttemptId origin, LockName lock, FencingToken token) implements LockCommand {
-        @Override
-        public <R> R match(Cases<R> cases) {
-            return cases.check(this);
-        }
-    }
+    record Check(AttemptId origin, LockName lock, FencingToken token) implements LockCommand {}
 
     /**
      * Lists the names of locks that are held or waited for, in the order of
@@ -305,11 +194,6 @@ public sealed interface LockCommand {
                 throw new IllegalArgumentException("count: " + count + " (expected: 1 to " + LockName.LIST_LIMIT + ")");
             }
         }
-
-        @Override
-        public <R> R match(Cases<R> cases) {
-            return cases.names(this);
-        }
     }
 
     /**
@@ -323,11 +207,6 @@ public sealed interface LockCommand {
         public Reclaim {
             waits = List.copyOf(waits);
         }
-
-        @Override
-        public <R> R match(Cases<R> cases) {
-            return cases.reclaim(this);
-        }
     }
 
     /**
@@ -337,11 +216,6 @@ public sealed interface LockCommand {
     record Forget(AttemptId origin) implements LockCommand {
         public static Forget coordinator(String memberId) {
             return new Forget(new AttemptId(memberId, Long.MAX_VALUE));
-        }
-
-        @Override
-        public <R> R match(Cases<R> cases) {
-            return cases.forget(this);
         }
     }
 

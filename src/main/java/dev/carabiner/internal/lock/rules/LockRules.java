@@ -30,7 +30,7 @@ public final class LockRules {
         Renewals renewals = new Renewals(batch);
         Acquires acquires = new Acquires(batch, grants, renewals);
         Terminations terminations = new Terminations(batch, grants);
-        Dispatcher cases = new Dispatcher(batch, acquires, grants, renewals, terminations);
+        Dispatcher dispatcher = new Dispatcher(batch, acquires, grants, renewals, terminations);
         // A reclaim can bring a wait that is older than all in the queue. So the queues grant
         // nothing, and the reclaim period does not end, until all reclaims of this batch are
         // applied.
@@ -39,14 +39,14 @@ public final class LockRules {
         // batch. The ordering rule does not cover them: a break comes from an operator.
         for (LockCommand command : commands) {
             if (isBreak(command)) {
-                apply(command, cases, batch);
+                dispatcher.apply(command);
             }
         }
         soft.tombstones.dropOld(now.nanos());
         terminations.expireDue();
         for (LockCommand command : commands) {
             if (isReclaim(command)) {
-                apply(command, cases, batch);
+                dispatcher.apply(command);
             }
         }
         grants.resume();
@@ -57,7 +57,7 @@ public final class LockRules {
             if (isRead(command)) {
                 reads.add(command);
             } else if (!isBreak(command) && !isReclaim(command)) {
-                apply(command, cases, batch);
+                dispatcher.apply(command);
                 // Do this at once: a later command in the batch must not take the room from a
                 // deferred grant.
                 grants.grantDeferred();
@@ -69,7 +69,7 @@ public final class LockRules {
         soft.unfinishedNanos = grants.isAtGrantLimit() ? OptionalLong.of(now.nanos()) : OptionalLong.empty();
         // Reads come last: only now is the state what the register will hold. It never holds a
         // state between two commands.
-        reads.forEach(read -> apply(read, cases, batch));
+        reads.forEach(dispatcher::apply);
         return batch.toStep();
     }
 
@@ -85,10 +85,6 @@ public final class LockRules {
         return command instanceof LockCommand.Get
                 || command instanceof LockCommand.Check
                 || command instanceof LockCommand.Names;
-    }
-
-    private static void apply(LockCommand command, Dispatcher cases, Batch batch) {
-        command.match(cases).ifPresent(reply -> batch.reply(command.origin(), reply));
     }
 
     private static void endReclaimPeriod(Batch batch, Acquires acquires) {
@@ -116,101 +112,54 @@ public final class LockRules {
         }
     }
 
-    /**
-     * One handler per command. The reply is empty for an acquire that must wait for the end of the
-     * reclaim period, and for commands that have none.
-     */
+    /** Gives each command to its handler. */
     private record Dispatcher(
-            Batch batch, Acquires acquires, Grants grants, Renewals renewals, Terminations terminations)
-            implements LockCommand.Cases<Optional<LockReply>> {
-        @Override
-        public Optional<LockReply> acquire(LockCommand.Acquire command) {
-            return acquires.acquire(command);
+            Batch batch, Acquires acquires, Grants grants, Renewals renewals, Terminations terminations) {
+        void apply(LockCommand command) {
+            reply(command).ifPresent(reply -> batch.reply(command.origin(), reply));
         }
 
-        @Override
-        public Optional<LockReply> renew(LockCommand.Renew command) {
-            return Optional.of(renewals.renew(command));
+        /** Empty for an acquire that must wait for the end of the reclaim period, and for commands that have no reply. */
+        private Optional<LockReply> reply(LockCommand any) {
+            return switch (any) {
+                case LockCommand.Acquire command -> acquires.acquire(command);
+                case LockCommand.Renew command -> Optional.of(renewals.renew(command));
+                case LockCommand.RenewAll command ->
+                    Optional.of(new LockReply.Each(
+                            command.each().stream().map(renewals::renew).toList()));
+                case LockCommand.Confirm command -> Optional.of(renewals.confirm(command));
+                case LockCommand.Release command -> Optional.of(terminations.release(command));
+                case LockCommand.ReleaseAfter command -> Optional.of(terminations.releaseAfter(command));
+                case LockCommand.Downgrade command ->
+                    Optional.of(
+                            renewals.ifHeld(command.key(), command.token(), command.principal(), grants::downgrade));
+                case LockCommand.Close command -> Optional.of(terminations.close(command));
+                case LockCommand.Cancel command -> Optional.of(terminations.cancel(command));
+                case LockCommand.Withdraw command -> Optional.of(terminations.withdraw(command));
+                case LockCommand.Break command -> Optional.of(terminations.breakLeases(command));
+                case LockCommand.Get command -> Optional.of(new LockReply.Document(batch.finalView(command.lock())));
+                case LockCommand.Check command -> Optional.of(check(command));
+                case LockCommand.Names command -> Optional.of(batch.names(command));
+                case LockCommand.Reclaim command -> {
+                    acquires.reclaim(command);
+                    yield Optional.empty();
+                }
+                case LockCommand.Forget command -> {
+                    terminations.forgetCoordinator(command.origin().coordinator());
+                    yield Optional.empty();
+                }
+            };
         }
 
-        @Override
-        public Optional<LockReply> renewAll(LockCommand.RenewAll command) {
-            return Optional.of(new LockReply.Each(
-                    command.each().stream().map(renewals::renew).toList()));
-        }
-
-        @Override
-        public Optional<LockReply> confirm(LockCommand.Confirm command) {
-            return Optional.of(renewals.confirm(command));
-        }
-
-        @Override
-        public Optional<LockReply> release(LockCommand.Release command) {
-            return Optional.of(terminations.release(command));
-        }
-
-        @Override
-        public Optional<LockReply> releaseAfter(LockCommand.ReleaseAfter command) {
-            return Optional.of(terminations.releaseAfter(command));
-        }
-
-        @Override
-        public Optional<LockReply> downgrade(LockCommand.Downgrade command) {
-            return Optional.of(renewals.ifHeld(command.key(), command.token(), command.principal(), grants::downgrade));
-        }
-
-        @Override
-        public Optional<LockReply> close(LockCommand.Close command) {
-            return Optional.of(terminations.close(command));
-        }
-
-        @Override
-        public Optional<LockReply> cancel(LockCommand.Cancel command) {
-            return Optional.of(terminations.cancel(command));
-        }
-
-        @Override
-        public Optional<LockReply> withdraw(LockCommand.Withdraw command) {
-            return Optional.of(terminations.withdraw(command));
-        }
-
-        @Override
-        public Optional<LockReply> breakLeases(LockCommand.Break command) {
-            return Optional.of(terminations.breakLeases(command));
-        }
-
-        @Override
-        public Optional<LockReply> get(LockCommand.Get command) {
-            return Optional.of(new LockReply.Document(batch.finalView(command.lock())));
-        }
-
-        @Override
-        public Optional<LockReply> check(LockCommand.Check command) {
+        private LockReply check(LockCommand.Check command) {
             LockView view = batch.view(command.lock(), 0);
             boolean current = Holders.find(batch.held(command.lock()), command.token())
                     .filter(lease -> !lease.isInMinimumHold())
                     .isPresent();
             if (current && batch.soft.isInGrace()) {
-                return Optional.of(Refusals.inGrace(batch));
+                return Refusals.inGrace(batch);
             }
-            return Optional.of(new LockReply.Checked(current, view.newestToken()));
-        }
-
-        @Override
-        public Optional<LockReply> names(LockCommand.Names command) {
-            return Optional.of(batch.names(command));
-        }
-
-        @Override
-        public Optional<LockReply> reclaim(LockCommand.Reclaim command) {
-            acquires.reclaim(command);
-            return Optional.empty();
-        }
-
-        @Override
-        public Optional<LockReply> forget(LockCommand.Forget command) {
-            terminations.forgetCoordinator(command.origin().coordinator());
-            return Optional.empty();
+            return new LockReply.Checked(current, view.newestToken());
         }
     }
 }

@@ -1,6 +1,5 @@
 package dev.carabiner.internal.lock.rules;
 
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.carabiner.internal.values.FencingToken;
 import dev.carabiner.internal.values.LeaseKey;
 
@@ -15,19 +14,6 @@ public sealed interface Push {
     /** The lease that the message is about. */
     LeaseKey key();
 
-    /** Calls the case for this kind of message. */
-    @CanIgnoreReturnValue
-    <R> R match(Cases<R> cases);
-
-    /** One case per kind of message. */
-    interface Cases<R> {
-        R grantedFromQueue(GrantedFromQueue push);
-
-        R waitEnded(WaitEnded push);
-
-        R leaseLost(LeaseLost push);
-    }
-
     /**
      * A wait was granted. Its coordinator must confirm the grant within
      * {@link LockLimits#CONFIRMATION_TIMEOUT}.
@@ -40,11 +26,6 @@ public sealed interface Push {
         @Override
         public String coordinator() {
             return invocation.coordinator();
-        }
-
-        @Override
-        public <R> R match(Cases<R> cases) {
-            return cases.grantedFromQueue(this);
         }
     }
 
@@ -60,20 +41,10 @@ public sealed interface Push {
         public String coordinator() {
             return invocation.coordinator();
         }
-
-        @Override
-        public <R> R match(Cases<R> cases) {
-            return cases.waitEnded(this);
-        }
     }
 
     /** A lease has ended, and not through the coordinator that used it last. */
-    record LeaseLost(String coordinator, LeaseKey key, FencingToken token, Loss loss, String reason) implements Push {
-        @Override
-        public <R> R match(Cases<R> cases) {
-            return cases.leaseLost(this);
-        }
-    }
+    record LeaseLost(String coordinator, LeaseKey key, FencingToken token, Loss loss, String reason) implements Push {}
 
     /** How a lease was lost. */
     enum Loss {
