@@ -46,9 +46,18 @@ public final class BodyReader {
      */
     Future<Buffer> read(RoutingContext context) {
         HttpServerRequest request = context.request();
-        if (request.isEnded()) {
-            return alreadyRead(request, bytes(context));
-        }
+        Future<Buffer> body = request.isEnded() ? alreadyRead(request, bytes(context)) : receive(context);
+        // After an upgrade to HTTP/2, a body that waited for 100 Continue does not arrive.
+        boolean wasAnnounced =
+                request.version() == HttpVersion.HTTP_2 && request.headers().contains("Expect");
+        return body.compose(bytes -> wasAnnounced && bytes.length() == 0
+                ? Future.failedFuture(
+                        BadRequests.because("body", "empty", "the one that Expect announced; try HTTP/1.1"))
+                : Future.succeededFuture(bytes));
+    }
+
+    private Future<Buffer> receive(RoutingContext context) {
+        HttpServerRequest request = context.request();
         Promise<Buffer> body = Promise.promise();
         long timer = context.vertx().setTimer(timeToArrive.toMillis(), id -> body.tryFail(late()));
         Optional<ReceivedBytes> received =

@@ -388,6 +388,30 @@ class MountedRouterIT {
     }
 
     @Test
+    void http2_bodyThatWasAnnouncedButNeverCame_isNoRequestWithoutArguments() throws Exception {
+        mount();
+
+        HttpClientResponse lost = Await.result(http2().compose(request -> {
+            request.putHeader("Expect", "100-continue").setChunked(true);
+            return request.writeHead().compose(written -> request.end()).compose(sent -> request.response());
+        }));
+
+        assertThat(lost.statusCode()).isEqualTo(400);
+        assertThat(operations.calls).isEmpty();
+    }
+
+    @Test
+    void body_tooLarge_isRefusedInOurFormDespiteAnErrorPage() throws IOException {
+        application
+                .route()
+                .failureHandler(context -> context.response().setStatusCode(500).end("error page"));
+        mount();
+
+        assertThat(post("/v1/locks/a/acquire", "Content-Length: 999999999").errorCode())
+                .isEqualTo("too_large");
+    }
+
+    @Test
     void headers_beyondTheSetting_areRefusedInBothVersionsOfHttp() throws Exception {
         HttpServerOptions roomy = new HttpServerOptions().setMaxHeaderSize(1 << 20);
         roomy.getInitialSettings().setMaxHeaderListSize(1 << 20);
