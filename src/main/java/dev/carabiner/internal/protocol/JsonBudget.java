@@ -19,6 +19,8 @@ public final class JsonBudget {
     private static final int WIDE_BYTES = 64 << 10;
 
     private static final int VALUE_BYTES = 64;
+    /** A map keeps the view of its entries, once anything has read them. */
+    private static final int VIEW_BYTES = 24;
     /** The event bus brings any object. Deeper levels do not count, and are refused later. */
     private static final int DEPTH_LIMIT = 100;
 
@@ -71,9 +73,9 @@ public final class JsonBudget {
             case JsonObject object -> bytes = bytes(object.getMap(), levels);
             case JsonArray array -> bytes = bytes(array.getList(), levels);
             case String text -> bytes += (long) Character.BYTES * text.length();
-            // A map keeps the view of its entries, which would add half to an empty one.
             case Map<?, ?> fields
-            when levels > 0 && !fields.isEmpty() -> {
+            when levels > 0 -> {
+                bytes += VIEW_BYTES;
                 for (Map.Entry<?, ?> field : fields.entrySet()) {
                     bytes += bytes(field.getKey(), 0) + bytes(field.getValue(), levels - 1);
                 }

@@ -332,7 +332,7 @@ final class TypedEntitiesIT {
                             return end.future();
                         }));
         awaitRoutes(wide.name());
-        // 372 kB of text and 8 MB as a tree, so that nine exceed the 64 MiB of a host.
+        // 372 kB of text and 11 MB as a tree, so that nine exceed the 64 MiB of a host.
         String body = "{'wait':500,'message':{'items':[" + "{},".repeat(124_000) + "{}]}}";
 
         awaitUntil(

@@ -53,8 +53,8 @@ public final class ReceivedBytes extends ChannelDuplexHandler {
     private long lines;
 
     private boolean isSocket;
-    /** The fragments that a socket keeps until their message is whole. */
-    private long fragments;
+    /** What a socket has taken, but not parsed. */
+    private long kept;
     /** The buffer for headers keeps its greatest size. */
     private long longestHead;
 
@@ -89,10 +89,10 @@ public final class ReceivedBytes extends ChannelDuplexHandler {
         report();
     }
 
-    /** Notes that a socket has taken a frame, and how many bytes of fragments it keeps now. */
+    /** Notes that a socket has taken a frame, and how many bytes of fragments and unread messages it keeps. */
     public void frameTaken(int payloadBytes, int keptBytes) {
         decoded -= payloadBytes + FRAME_OVERHEAD_BYTES;
-        fragments = keptBytes;
+        kept = keptBytes;
         if (keptBytes == 0) {
             budget.set(this, 0); // A whole message moves the connection to the end of the order.
         }
@@ -169,7 +169,7 @@ public final class ReceivedBytes extends ChannelDuplexHandler {
 
     private void report() {
         if (channel.isOpen()) {
-            long bytes = buffered + lines * FIELD_OVERHEAD_BYTES + decoded + fragments + longestHead;
+            long bytes = buffered + lines * FIELD_OVERHEAD_BYTES + decoded + kept + longestHead;
             budget.set(this, GROWTH * bytes - FREE_BYTES);
         }
     }

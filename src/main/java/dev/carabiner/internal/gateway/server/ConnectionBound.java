@@ -12,7 +12,10 @@ public final class ConnectionBound {
     /** Descriptors for the journal, the other members, and the connections that get a refusal. */
     private static final int RESERVED_DESCRIPTORS = 256;
 
-    /** Connections may take half of the heap, at 20 kB each. */
+    /** For the member itself, and the widest requests. */
+    private static final int RESERVED_HEAP = 48 << 20;
+
+    /** Connections may take half of the rest, at 20 kB each. */
     private static final int HEAP_PER_CONNECTION = 40_000;
 
     private ConnectionBound() {}
@@ -20,7 +23,8 @@ public final class ConnectionBound {
     /** Returns the bound for this process, and logs it if it is below the setting. */
     public static int of(int setting) {
         long byDescriptors = freeDescriptors() / 10 * 9 - RESERVED_DESCRIPTORS; // A tenth is for large clusters.
-        long byHeap = Runtime.getRuntime().maxMemory() / HEAP_PER_CONNECTION;
+        long heap = Runtime.getRuntime().maxMemory();
+        long byHeap = (heap - Math.min(RESERVED_HEAP, heap / 2)) / HEAP_PER_CONNECTION;
         int bound = Math.clamp(Math.min(byDescriptors, byHeap), Math.min(setting, 16), setting);
         if (bound < setting) {
             String cause =

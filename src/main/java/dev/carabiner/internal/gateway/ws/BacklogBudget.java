@@ -20,6 +20,11 @@ public final class BacklogBudget {
         usedBytes.addAndGet(bytes);
     }
 
+    /** Each socket may pass the bound by one message, and thousands of large ones add up. */
+    boolean isOverdrawn() {
+        return usedBytes.get() >= 2 * limitBytes;
+    }
+
     boolean isSpent() {
         return usedBytes.get() >= limitBytes;
     }

@@ -57,6 +57,11 @@ final class SocketBacklog {
         return bytes >= BYTES_LIMIT || (bytes >= GUARANTEED_BYTES && budget.isSpent());
     }
 
+    /** Whether a message of any kind must be refused, if it would have to queue. */
+    boolean hasNoRoomFor(String text) {
+        return text.length() > GUARANTEED_BYTES && budget.isOverdrawn();
+    }
+
     /** Whether reading must pause. Waits alone never cause that. */
     boolean mustPauseReading() {
         return others >= OTHERS_LIMIT || (bytes - waitBytes >= GUARANTEED_BYTES && isFull());

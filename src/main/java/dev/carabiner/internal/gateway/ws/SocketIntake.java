@@ -94,6 +94,10 @@ final class SocketIntake {
         }
     }
 
+    int unreadChars() {
+        return unread.isEmpty() ? 0 : unread.stream().mapToInt(String::length).sum();
+    }
+
     boolean hasUnread() {
         return !unread.isEmpty();
     }
@@ -177,6 +181,8 @@ final class SocketIntake {
             beginLogin(message, rates.borrow(principal.key(), System.nanoTime()));
         } else if (message.op().equals(RequestFrame.AUTH)) {
             beginLogin(message, rates.borrowLogin(principal.key(), System.nanoTime()));
+        } else if (backlog.hasNoRoomFor(text) && !(backlog.isEmpty() && mayAdmit(Kind.OTHER))) {
+            refuse(message, backlogFull());
         } else if (RenewalsAndReleases.includes(message.op())) {
             readRenewalOrRelease(text, message);
         } else if (backlog.isEmpty() && mayAdmit(Kind.OTHER)) {

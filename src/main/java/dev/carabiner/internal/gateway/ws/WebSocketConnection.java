@@ -125,7 +125,8 @@ final class WebSocketConnection {
         received.ifPresent(count -> count.onEviction(evict));
         socket.frameHandler(frame -> {
             onFrame(frame);
-            received.ifPresent(count -> count.frameTaken(frame.binaryData().length(), input.keptBytes()));
+            received.ifPresent(
+                    count -> count.frameTaken(frame.binaryData().length(), input.keptBytes() + intake.unreadChars()));
         });
         socket.exceptionHandler(this::onException);
         subprotocol.greeting(principal.isAuthenticated()).ifPresent(this::send);

@@ -59,7 +59,7 @@ public final class SocketQueue implements SocketIntake.Outlet {
         return left;
     }
 
-    private static SocketPrincipal principal() {
+    static SocketPrincipal principal() {
         SocketPrincipal principal = new SocketPrincipal(
                 (caller, events) -> unused(Session.class),
                 new Sender(
