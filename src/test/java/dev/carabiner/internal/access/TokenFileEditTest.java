@@ -61,6 +61,13 @@ class TokenFileEditTest {
         }
     }
 
+    @Test
+    void add_thatWouldShortenTheFile_isRefused() {
+        FileText file = FileText.of(("tokens: &" + "a".repeat(500) + "\n").getBytes(StandardCharsets.UTF_8));
+
+        assertThatThrownBy(() -> TokenFileEdit.add(file, NEW)).hasMessageStartingWith("tokens: a long anchor");
+    }
+
     private static String text(String row, String lineBreak) {
         String json = "{\"subject\": \"b\", \"hash\": \"" + HASH + "\", \"scopes\": [\"admin\"]}";
         String text = row.replace("NEW", json).replace("OLD", json.replace("0b", "0a"));
