@@ -19,8 +19,11 @@ import java.util.Optional;
  * that an object has twice: a proxy that checked the message first may have read the other value.
  */
 public final class StrictJson {
-    /** The most values, names and brackets in a request. Their tree takes up to 15 MB. */
-    public static final int MAX_TOKENS = 250_000;
+    /**
+     * The most values, names and brackets in a request. Their tree takes up to a 32nd of the heap, and
+     * a message of 64 KiB always fits.
+     */
+    public static final int MAX_TOKENS = Math.clamp(Runtime.getRuntime().maxMemory() / 2_000, 66_000, 250_000);
 
     /** For any request, a message for an entity included. */
     public static final StrictJson ANY = new StrictJson(MAX_TOKENS);

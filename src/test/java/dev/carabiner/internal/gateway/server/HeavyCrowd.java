@@ -33,13 +33,15 @@ final class HeavyCrowd {
     private static final String LONG_HEADER = "X: " + "x".repeat(32_000);
     private static final List<String> SOCKETS = List.of("/v1/ws", "/eventbus/websocket", "/eventbus/0/a/websocket");
 
+    /** A heap of 128 MiB allows 66,000 tokens, or a few more. */
     private static final List<String> IN_BODIES = List.of(
             list("{}", 349_000),
             list("{}", 124_000),
+            list("{}", 32_900),
             list("{}", 9_900),
-            list("\"a\"", 249_000),
-            list("{\"a\":\"a\"}", 62_000),
-            list("[".repeat(60) + "]".repeat(60), 2_000),
+            list("\"a\"", 65_900),
+            list("{\"a\":\"a\"}", 16_400),
+            list("[".repeat(60) + "]".repeat(60), 545),
             list("9".repeat(400), 2_500),
             names(90_000),
             "[".repeat(500_000) + "]".repeat(500_000),
