@@ -3,7 +3,6 @@ package dev.carabiner.internal.vertx;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.handler.flush.FlushConsolidationHandler;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.WebSocketBase;
@@ -32,15 +31,11 @@ public final class Channels {
         return ((HttpServerConnection) connection).channelHandlerContext();
     }
 
-    /**
-     * Sets how many bytes a new connection reads at once, and how many unread ones the operating
-     * system keeps. Vert.x has one option for both, and a small socket buffer loses what has arrived
-     * before: TCP then takes seconds to recover.
-     */
-    public static void limitReads(Channel channel, int readBytes, int unreadBytes) {
+    /** Sets how many unread bytes of a connection the operating system keeps. */
+    public static void setSocketBuffer(HttpConnection connection, int bytes) {
+        Channel channel = of(connection).channel();
         if (channel.isOpen()) {
-            channel.config().setRecvByteBufAllocator(new FixedRecvByteBufAllocator(readBytes));
-            channel.config().setOption(ChannelOption.SO_RCVBUF, unreadBytes);
+            channel.config().setOption(ChannelOption.SO_RCVBUF, bytes);
         }
     }
 

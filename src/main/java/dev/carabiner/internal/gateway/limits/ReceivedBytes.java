@@ -31,10 +31,6 @@ public final class ReceivedBytes extends ChannelDuplexHandler {
     /** Buffers grow by doubling. */
     private static final int GROWTH = 2;
 
-    // A read beyond these can become twenty times its size: tiny frames, headers or requests.
-    private static final int PLAIN_FRAME_BYTES = 512;
-    private static final int PLAIN_LINES = 50;
-
     private static final int REQUEST_OVERHEAD_BYTES = 1_000;
     private static final int FIELD_OVERHEAD_BYTES = 60;
     private static final int FRAME_OVERHEAD_BYTES = 60;
@@ -53,6 +49,7 @@ public final class ReceivedBytes extends ChannelDuplexHandler {
     private long lines;
 
     private boolean isSocket;
+    private boolean wasAnswered;
     /** What a socket has taken, but not parsed. */
     private long kept;
     /** The buffer for headers keeps its greatest size. */
@@ -66,15 +63,21 @@ public final class ReceivedBytes extends ChannelDuplexHandler {
     }
 
     /** Begins to count for a connection that has read nothing yet, and has no handler of TLS yet. */
-    public static void install(ChannelHandlerContext vertx, RequestBudget budget) {
+    public static ReceivedBytes install(ChannelHandlerContext vertx, RequestBudget budget) {
         ReceivedBytes received = new ReceivedBytes(budget, vertx.channel());
         vertx.pipeline().addBefore(vertx.name(), null, received).addFirst(received.new BeforeDecoder());
         vertx.channel().closeFuture().addListener(closed -> budget.set(received, 0));
+        return received;
     }
 
     /** Returns the count of a connection; empty in the server of an application. */
     public static Optional<ReceivedBytes> of(Channel channel) {
         return Optional.ofNullable(channel.pipeline().get(ReceivedBytes.class));
+    }
+
+    /** Whether the connection has had a response, and holds too little to count. */
+    public boolean isLight() {
+        return wasAnswered && counted() <= 0;
     }
 
     /** Sets what frees the memory of this connection at once. Null, the default, resets it. */
@@ -128,6 +131,7 @@ public final class ReceivedBytes extends ChannelDuplexHandler {
         isSocket |= HttpResponseStatus.SWITCHING_PROTOCOLS.equals(status);
         if (message instanceof LastHttpContent && !HttpResponseStatus.CONTINUE.equals(status) && !requests.isEmpty()) {
             decoded -= requests.remove();
+            wasAnswered = true;
             budget.set(this, 0); // So does a response.
             report();
         }
@@ -169,25 +173,20 @@ public final class ReceivedBytes extends ChannelDuplexHandler {
 
     private void report() {
         if (channel.isOpen()) {
-            long bytes = buffered + lines * FIELD_OVERHEAD_BYTES + decoded + kept + longestHead;
-            budget.set(this, GROWTH * bytes - FREE_BYTES);
+            budget.set(this, counted());
         }
+    }
+
+    private long counted() {
+        return GROWTH * (buffered + lines * FIELD_OVERHEAD_BYTES + decoded + kept + longestHead) - FREE_BYTES;
     }
 
     private final class BeforeDecoder extends ChannelInboundHandlerAdapter {
         @Override
         public void channelRead(ChannelHandlerContext context, Object message) {
             ByteBuf bytes = (ByteBuf) message;
-            long newLines = isSocket ? 0 : lines(bytes);
-            if (budget.isOverdrawn()
-                    && (isSocket ? bytes.readableBytes() > PLAIN_FRAME_BYTES : newLines > PLAIN_LINES)) {
-                bytes.release();
-                evict();
-                Channels.cut(channel);
-                return;
-            }
             undecoded += bytes.readableBytes();
-            lines += newLines;
+            lines += isSocket ? 0 : lines(bytes);
             long most = Math.max(buffered, undecoded);
             buffered = 0;
             context.fireChannelRead(message);

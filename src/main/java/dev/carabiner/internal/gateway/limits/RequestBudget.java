@@ -31,9 +31,9 @@ public final class RequestBudget {
         usedBytes += Math.max(bytes, 0) - (before == null ? 0 : before);
     }
 
-    /** Whether resets have stopped to help, until the next iteration of the event loop. */
-    boolean isOverdrawn() {
-        return closingBytes > limitBytes / 2;
+    /** Whether evicted connections hold so much that reading must wait for the next iteration. */
+    public boolean isOverdrawn() {
+        return closingBytes > limitBytes / 4;
     }
 
     void enforce() {

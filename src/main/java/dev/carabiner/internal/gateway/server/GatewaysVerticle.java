@@ -18,6 +18,7 @@ import dev.carabiner.internal.gateway.http.MetricsEndpoint;
 import dev.carabiner.internal.gateway.limits.AcceptLimit;
 import dev.carabiner.internal.gateway.limits.ClientRates;
 import dev.carabiner.internal.gateway.limits.ConnectionLimiter;
+import dev.carabiner.internal.gateway.limits.ReadPacer;
 import dev.carabiner.internal.gateway.limits.ReceivedBytes;
 import dev.carabiner.internal.gateway.limits.RequestBudget;
 import dev.carabiner.internal.gateway.limits.ResponseBudget;
@@ -48,12 +49,6 @@ import org.jspecify.annotations.Nullable;
  * the routers that applications mount in their servers.
  */
 final class GatewaysVerticle extends VerticleBase {
-    /**
-     * How many bytes the server reads from one connection at once. Vert.x parses all of them before
-     * it can pause, and a tiny request then takes twenty times its size.
-     */
-    private static final int READ_LIMIT = 8 << 10;
-
     /** How many unread bytes of one connection the operating system keeps. */
     private static final int SOCKET_BUFFER_LIMIT = 128 << 10;
 
@@ -67,6 +62,7 @@ final class GatewaysVerticle extends VerticleBase {
     private final WebGateways web;
     private final RequestBudget requests =
             new RequestBudget(Runtime.getRuntime().maxMemory() / 8);
+    private final ReadPacer reads = new ReadPacer(System::nanoTime, requests::isOverdrawn);
     private final GatewayTls tls = new GatewayTls();
 
     // Written once, when the verticle starts.
@@ -215,9 +211,10 @@ final class GatewaysVerticle extends VerticleBase {
     /** Runs before the connection reads anything. */
     private void opened(HttpConnection connection) {
         ChannelHandlerContext handler = Channels.of(connection);
-        Channels.limitReads(handler.channel(), READ_LIMIT, SOCKET_BUFFER_LIMIT);
+        // Vert.x has one option for this and the size of a read. A buffer that small loses what has arrived.
+        Channels.setSocketBuffer(connection, SOCKET_BUFFER_LIMIT);
         AcceptLimit.install(handler.channel(), settings.connections() + 2 * ConnectionLimiter.REFUSAL_LIMIT);
-        ReceivedBytes.install(handler, requests);
+        reads.pace(handler.channel(), ReceivedBytes.install(handler, requests)::isLight);
         if (settings.guard().tls().isPresent()) {
             tls.secure(handler.channel());
             connection.exceptionHandler(broken -> {}); // Vert.x would log each handshake that fails.

@@ -45,7 +45,7 @@ class RequestBudgetTest {
     }
 
     @Test
-    void read_ofManyLines_isNotDecodedUntilEvictedConnectionsAreFreed() {
+    void budget_untilEvictedConnectionsAreFreed_isOverdrawn() {
         String headers = "GET / HTTP/1.1\r\n" + "a:b\r\n".repeat(500);
         EmbeddedChannel first = connect("first");
         // An embedded channel frees everything as it closes, so this one is closed but runs no task.
@@ -53,12 +53,9 @@ class RequestBudgetTest {
         send(first, headers);
         send(connect("second"), headers);
 
-        send(connect("third"), headers);
-        send(connect("ordinary"), "GET / HTTP/1.1\r\nHost: localhost\r\n\r\n");
+        assertThat(budget.isOverdrawn()).isTrue();
         first.runPendingTasks();
-        send(connect("later"), "GET / HTTP/1.1\r\n" + "a:b\r\n".repeat(60));
-
-        assertThat(evicted).containsExactly("third");
+        assertThat(budget.isOverdrawn()).isFalse();
     }
 
     @Test
@@ -134,8 +131,7 @@ class RequestBudgetTest {
         EmbeddedChannel channel = new EmbeddedChannel(
                 new HttpRequestDecoder(new HttpDecoderConfig().setMaxHeaderSize(32 << 10)),
                 new ChannelInboundHandlerAdapter());
-        ReceivedBytes.install(channel.pipeline().lastContext(), budget);
-        ReceivedBytes.of(channel).orElseThrow().onEviction(() -> evicted.add(name));
+        ReceivedBytes.install(channel.pipeline().lastContext(), budget).onEviction(() -> evicted.add(name));
         return channel;
     }
 

@@ -48,6 +48,7 @@ final class HeavyCrowd {
             "\"" + "\u20ac".repeat(340_000) + "\"",
             "\"" + "x".repeat(1_040_000) + "\"",
             "\"" + "x".repeat(3_000_000) + "\"");
+
     private static final List<String> IN_FRAMES = List.of(
             list("{}", 21_000),
             list("[".repeat(60) + "]".repeat(60), 500),
