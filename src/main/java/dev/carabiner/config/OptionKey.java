@@ -333,20 +333,14 @@ enum OptionKey {
             "true, false",
             "false: the member owns no keys. It may still vote, lead and own locks. Set it on spares and other members that run none of your code",
             "if all members have false, keyed messages fail and shards run nowhere"),
-    LIMITS_FRAME(
-            "limits.frame", "64KiB", "1KiB to 16MiB", "largest WebSocket message", "up to this much memory per socket"),
-    LIMITS_BODY(
-            "limits.body",
-            "1MiB",
-            "1KiB to 64MiB",
-            "largest HTTP body",
-            "up to this much memory per request in flight"),
+    LIMITS_FRAME("limits.frame", "64KiB", "1KiB to 16MiB", "largest WebSocket message", "a share of the heap"),
+    LIMITS_BODY("limits.body", "1MiB", "1KiB to 64MiB", "largest HTTP body", "a share of the heap"),
     LIMITS_HEADERS(
             "limits.headers",
             "32KiB",
             "1KiB to 1MiB",
             "largest size of all headers of a request; a JWT with many groups needs more than most",
-            "up to this much memory per connection"),
+            "a share of the heap"),
     LIMITS_CONNECTIONS(
             "limits.connections",
             "20000",
