@@ -5,17 +5,19 @@ import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.gateway.limits.ReceivedBytes;
 import dev.carabiner.internal.protocol.BadRequests;
 import dev.carabiner.internal.protocol.LockFailures;
-import dev.carabiner.internal.vertx.Bodies;
 import dev.carabiner.internal.vertx.Channels;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
+import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.BodyHandler;
-import io.vertx.ext.web.handler.HttpException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
@@ -64,8 +66,7 @@ public final class BodyReader {
                 ReceivedBytes.of(Channels.of(request.connection()).channel());
         received.ifPresent(count -> count.onEviction(() -> body.tryFail(
                 LockFailures.saturated("bodies on their way to this member: too many (expected: fewer at once)"))));
-        Bodies.read(handler, context)
-                .onComplete(read -> body.tryComplete(bytes(context)), cause -> body.tryFail(refusal(cause)));
+        route(context.vertx(), request, body);
         request.resume(); // A handler of the application may have paused it.
         return body.future().andThen(done -> {
             context.vertx().cancelTimer(timer);
@@ -74,6 +75,20 @@ public final class BodyReader {
                 closeAfterDropping(context);
             }
         });
+    }
+
+    /** On a route of the gateway, a failure would start at the root, and reach the error pages of an application. */
+    private void route(Vertx vertx, HttpServerRequest request, Promise<Buffer> body) {
+        Router own = Router.router(vertx);
+        own.route()
+                .handler(handler)
+                .handler(read -> body.tryComplete(bytes(read)))
+                .failureHandler(failed -> body.tryFail(refusal(failed.statusCode())));
+        // The handler would decode JSON as a form if its type says so, which is the default of curl.
+        List<String> types = request.headers().getAll(HttpHeaders.CONTENT_TYPE);
+        request.headers().remove(HttpHeaders.CONTENT_TYPE);
+        own.handle(request);
+        types.forEach(type -> request.headers().add(HttpHeaders.CONTENT_TYPE, type));
     }
 
     private static Buffer bytes(RoutingContext context) {
@@ -118,8 +133,8 @@ public final class BodyReader {
         });
     }
 
-    private OperationFailure refusal(Throwable cause) {
-        return switch (((HttpException) cause).getStatusCode()) {
+    private OperationFailure refusal(int status) {
+        return switch (status) {
             case 413 -> tooLarge();
             case 417 -> BadRequests.because("Expect", "not understood", "100-continue, or no such header");
             default -> BadRequests.because("body", "cut off", "the whole body");
