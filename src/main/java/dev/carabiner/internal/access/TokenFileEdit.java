@@ -134,7 +134,8 @@ final class TokenFileEdit {
         if (list.getValue().isEmpty()) {
             return added;
         }
-        int last = end(list.getValue().get(list.getValue().size() - 1));
+        // A pair without braces ends, for the parser, behind the bracket.
+        int last = Math.min(end(list.getValue().getLast()), close);
         return COMMA.matcher(text).region(last, close).lookingAt() ? added : added.replace(last, last, ",");
     }
 

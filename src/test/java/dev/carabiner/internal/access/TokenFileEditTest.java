@@ -40,6 +40,7 @@ class TokenFileEditTest {
             tokens:→# ours/→/  - OLD→/           | tokens:→# ours/→/  - OLD→/+2
             ---/tokens:/- OLD # 🔒/.../# end/    | ---/tokens:/- OLD # 🔒/+0.../# end/
             ---/---/tokens:/  - OLD/---/         | ---/---/tokens:/  - OLD/+2---/
+            tokens: [!!merge <<: {}]             | tokens: [!!merge <<: {}, NEW]
             tokens: [OLD] # ours                 | tokens: [OLD, NEW] # ours
             tokens: [/  OLD # a, b/]/            | tokens: [/  OLD, # a, b/  NEW/]/
             tokens: [/  OLD, # a/]/              | tokens: [/  OLD, # a/  NEW/]/
