@@ -237,6 +237,11 @@ class TokenFileTest {
     }
 
     @Test
+    void parse_tagWithAnEscapedSpace_saysWhatWasExpected() {
+        assertThatThrownBy(() -> TokenFile.parse("tokens: !a%20 b\n")).hasMessageStartingWith("not YAML (expected: ");
+    }
+
+    @Test
     void addTo_storedFileWithAPatternAndAList_keepsEachTokenAsItIs(@TempDir Path folder) throws IOException {
         Path path = Files.writeString(
                 folder.resolve("tokens.yaml"),

@@ -1,8 +1,10 @@
 package dev.carabiner.internal.base.text;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -87,7 +89,7 @@ public final class YamlText {
             throw new YamlEngineException("an escape that is no character", overflow); // The parser lets it through.
         }
         Optional<Node> found = Optional.empty();
-        for (Node document : new Compose(settings).composeAllFromString(yaml)) {
+        for (Node document : documents(settings, yaml)) {
             if (isNothing(document)) {
                 continue;
             }
@@ -115,6 +117,16 @@ public final class YamlText {
                     return line.substring(0, indent) + line.substring(indent).replace('\t', ' ');
                 })
                 .collect(Collectors.joining());
+    }
+
+    private static List<Node> documents(LoadSettings settings, String yaml) {
+        List<Node> documents = new ArrayList<>();
+        try {
+            new Compose(settings).composeAllFromString(yaml).forEach(documents::add);
+        } catch (IllegalArgumentException unfit) {
+            throw new YamlEngineException("a tag that is no name", unfit); // The parser lets it through.
+        }
+        return documents;
     }
 
     /** The library has no limit of depth, and counts aliases but not what they stand for. */
