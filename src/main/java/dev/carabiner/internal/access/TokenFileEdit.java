@@ -53,8 +53,8 @@ final class TokenFileEdit {
             throw new IllegalArgumentException(
                     "a new entry would change another one (expected: a line break at the end of the file)");
         }
-        if (changed.text().length() <= file.text().length()) { // The file is written in place, and may only grow.
-            throw new IllegalArgumentException("tokens: a long anchor without a value (expected: a list, or nothing)");
+        if (changed.bytes().length <= file.bytes().length) { // The file is written in place, and may only grow.
+            throw new IllegalArgumentException("tokens: a long empty value (expected: a list, or nothing)");
         }
         return changed;
     }

@@ -64,9 +64,9 @@ class TokenFileEditTest {
 
     @Test
     void add_thatWouldShortenTheFile_isRefused() {
-        FileText file = FileText.of(("tokens: &" + "a".repeat(500) + "\n").getBytes(StandardCharsets.UTF_8));
+        FileText file = FileText.of(("tokens: &" + "ä".repeat(100) + "\n").getBytes(StandardCharsets.UTF_8));
 
-        assertThatThrownBy(() -> TokenFileEdit.add(file, NEW)).hasMessageStartingWith("tokens: a long anchor");
+        assertThatThrownBy(() -> TokenFileEdit.add(file, NEW)).hasMessageStartingWith("tokens: a long empty value");
     }
 
     private static String text(String row, String lineBreak) {
