@@ -75,9 +75,14 @@ public final class ReceivedBytes extends ChannelDuplexHandler {
         return Optional.ofNullable(channel.pipeline().get(ReceivedBytes.class));
     }
 
-    /** Whether the connection has had a response, and holds too little to count. */
+    /** Whether the connection has had no response yet. */
+    public boolean isNew() {
+        return !wasAnswered;
+    }
+
+    /** Whether the connection holds too little to count. */
     public boolean isLight() {
-        return wasAnswered && counted() <= 0;
+        return counted() <= 0;
     }
 
     /** Sets what frees the memory of this connection at once. Null, the default, resets it. */

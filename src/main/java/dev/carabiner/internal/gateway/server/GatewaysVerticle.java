@@ -214,7 +214,8 @@ final class GatewaysVerticle extends VerticleBase {
         // Vert.x has one option for this and the size of a read. A buffer that small loses what has arrived.
         Channels.setSocketBuffer(connection, SOCKET_BUFFER_LIMIT);
         AcceptLimit.install(handler.channel(), settings.connections() + 2 * ConnectionLimiter.REFUSAL_LIMIT);
-        reads.pace(handler.channel(), ReceivedBytes.install(handler, requests)::isLight);
+        ReceivedBytes received = ReceivedBytes.install(handler, requests);
+        reads.pace(handler.channel(), received::isNew, received::isLight);
         if (settings.guard().tls().isPresent()) {
             tls.secure(handler.channel());
             connection.exceptionHandler(broken -> {}); // Vert.x would log each handshake that fails.

@@ -3,6 +3,9 @@ package dev.carabiner.internal.gateway.limits;
 import static dev.carabiner.internal.gateway.limits.ReadPacer.FULL_BYTES;
 import static dev.carabiner.internal.gateway.limits.ReadPacer.LEAST_BYTES;
 import static dev.carabiner.internal.gateway.limits.ReadPacer.LIGHT_BYTES;
+import static dev.carabiner.internal.gateway.limits.ReadPacerTest.Kind.HEAVY;
+import static dev.carabiner.internal.gateway.limits.ReadPacerTest.Kind.LIGHT;
+import static dev.carabiner.internal.gateway.limits.ReadPacerTest.Kind.NEW;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -16,8 +19,14 @@ class ReadPacerTest {
     private long nowNanos;
     private boolean isOverdrawn;
     private final ReadPacer pacer = new ReadPacer(() -> nowNanos, () -> isOverdrawn);
-    private final List<EmbeddedChannel> connections =
-            Stream.of(false, false, false, true).map(this::connect).toList();
+    private long lightMillis;
+    private List<EmbeddedChannel> connections = connect(HEAVY, HEAVY, HEAVY, LIGHT);
+
+    enum Kind {
+        HEAVY,
+        LIGHT,
+        NEW
+    }
 
     @Test
     void reads_thatAreQuick_areAllFull() {
@@ -39,9 +48,39 @@ class ReadPacerTest {
         assertThat(iteration(1)).containsExactly(LEAST_BYTES, LEAST_BYTES, LEAST_BYTES, LIGHT_BYTES);
     }
 
-    private EmbeddedChannel connect(boolean isLight) {
+    @Test
+    void turn_behindLightReadsThatTakeLong_comes() {
+        connections = connect(LIGHT, LIGHT, HEAVY);
+        lightMillis = 60;
+
+        assertThat(iteration(60)).containsExactly(FULL_BYTES, LIGHT_BYTES, LEAST_BYTES);
+        assertThat(iteration(60)).containsExactly(LIGHT_BYTES, FULL_BYTES, LEAST_BYTES);
+        assertThat(iteration(60)).containsExactly(LIGHT_BYTES, LIGHT_BYTES, FULL_BYTES);
+    }
+
+    @Test
+    void newConnection_duringALongRound_readsInEachIteration() {
+        connections = connect(HEAVY, HEAVY, HEAVY, NEW);
+
+        assertThat(iteration(60)).containsExactly(FULL_BYTES, LEAST_BYTES, LEAST_BYTES, FULL_BYTES);
+        assertThat(iteration(60)).containsExactly(LEAST_BYTES, FULL_BYTES, LEAST_BYTES, FULL_BYTES);
+    }
+
+    @Test
+    void newConnections_thatAreSlow_takeTurnsWithEachOther() {
+        connections = connect(NEW, NEW, HEAVY);
+
+        assertThat(iteration(60)).containsExactly(FULL_BYTES, LEAST_BYTES, FULL_BYTES);
+        assertThat(iteration(60)).containsExactly(LEAST_BYTES, FULL_BYTES, FULL_BYTES);
+    }
+
+    private List<EmbeddedChannel> connect(Kind... kinds) {
+        return Stream.of(kinds).map(this::connect).toList();
+    }
+
+    private EmbeddedChannel connect(Kind kind) {
         EmbeddedChannel channel = new EmbeddedChannel();
-        pacer.pace(channel, () -> isLight);
+        pacer.pace(channel, () -> kind == NEW, () -> kind != HEAVY);
         return channel;
     }
 
@@ -50,7 +89,12 @@ class ReadPacerTest {
         List<Integer> sizes = new ArrayList<>();
         for (EmbeddedChannel channel : connections) {
             sizes.add(channel.unsafe().recvBufAllocHandle().guess());
-            nowNanos += sizes.getLast() == FULL_BYTES ? TimeUnit.MILLISECONDS.toNanos(millis) : 0;
+            nowNanos += TimeUnit.MILLISECONDS.toNanos(
+                    switch (sizes.getLast()) {
+                        case FULL_BYTES -> millis;
+                        case LIGHT_BYTES -> lightMillis;
+                        default -> 0;
+                    });
         }
         connections.forEach(EmbeddedChannel::runPendingTasks);
         return sizes;
