@@ -3,6 +3,7 @@ package dev.carabiner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.cluster.TestCluster;
+import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -88,9 +89,12 @@ public final class DurableNodes implements AutoCloseable {
                 .isZero();
     }
 
-    /** Returns the member that leads, as {@code n0} knows. */
+    /** Returns the member that leads, as {@code n0} knows. Even a whole cluster has none while it changes leaders. */
     public int leader() {
-        return Integer.parseInt(at(0).raft().getString("leader").substring(1));
+        JsonObject said = new JsonObject();
+        TestCluster.awaitUntil(
+                "a leader", TIMEOUT, () -> said.mergeIn(at(0).raft()).containsKey("leader"));
+        return Integer.parseInt(said.getString("leader").substring(1));
     }
 
     public Duration processorTime(int member) {
