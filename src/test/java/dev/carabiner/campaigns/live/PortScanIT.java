@@ -21,6 +21,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import jdk.net.ExtendedSocketOptions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
@@ -198,6 +199,9 @@ class PortScanIT {
                 peers.add(socket);
                 socket.connect(new InetSocketAddress(host(0), CLUSTER), CONNECT_MILLIS);
                 socket.setSoTimeout(30_000);
+                // Hazelcast closes with one reset, which TCP never repeats. A probe gets another if that is lost.
+                socket.setKeepAlive(true);
+                socket.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, 10);
                 socket.getOutputStream().write(words.getBytes(StandardCharsets.US_ASCII));
                 socket.getOutputStream().flush();
             }
