@@ -100,8 +100,6 @@ final class CommandTree implements Callable<Integer> {
         commands.put("node", NodeCommand::new);
         commands.put("init", InitCommand::new);
         commands.put("demo", DemoCommand::new);
-        commands.put("bench", BenchCommand::new);
-        commands.put(BenchMemberCommand.NAME, BenchMemberCommand::new);
         commands.put("lock", LockRunCommand::new);
         commands.put("locks", LocksCommand::new);
         commands.put("lock-info", LockInfoCommand::new);
@@ -185,10 +183,7 @@ final class CommandTree implements Callable<Integer> {
     }
 
     private static String commands(CommandSpec command) {
-        return command.subcommands().entrySet().stream()
-                .filter(one -> !one.getValue().getCommandSpec().usageMessage().hidden())
-                .map(Map.Entry::getKey)
-                .collect(Collectors.joining(", "));
+        return String.join(", ", command.subcommands().keySet());
     }
 
     private static int confess(Terminal terminal, Throwable bug) {

@@ -53,7 +53,6 @@ class CommandTreeTest {
                         "node",
                         "init",
                         "demo",
-                        "bench",
                         "lock",
                         "locks",
                         "lock-info",
@@ -124,7 +123,7 @@ class CommandTreeTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "nod | nod: unknown command (expected: node, init, demo, bench, lock, locks,",
+                "nod | nod: unknown command (expected: node, init, demo, lock, locks,",
                 "--prot | --prot: unknown flag (expected: --help, --version)",
                 "node --prot 1 | --prot: unknown flag (expected: --cluster-port, --config,",
                 "node extra | extra: unexpected argument (expected: --cluster-port",
@@ -157,10 +156,6 @@ class CommandTreeTest {
                 "token billing --scope admin --expires soon | --expires: soon (expected: a time in UTC",
                 "token billing --scope admin --file /no/such/file | --file: /no/such/file (expected: a file that can",
                 "settings htp | htp: no such setting",
-                "bench --load damp | --load: damp (expected: ring, cold,",
-                "bench --peers nowhere | --peers: nowhere (expected: a directory",
-                "bench --data-dir nowhere | --data-dir: nowhere (expected: a directory",
-                "bench --rounds 0 | --rounds: 0 (expected: 1 to 1000)",
                 "conform --port 70000 | --port: 70000 (expected: 0 to 65535",
                 "demo --fast | --fast: unknown flag (expected: --exit, --help, --version)",
             })

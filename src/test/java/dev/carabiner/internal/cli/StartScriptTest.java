@@ -54,7 +54,7 @@ final class StartScriptTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"node", "demo --exit", "bench", BenchMemberCommand.NAME, "--help=false node"})
+    @ValueSource(strings = {"node", "demo --exit", "--help=false node"})
     void command_thatRunsMembers_keepsTheOptimizingCompiler(String command) throws Exception {
         assertThat(lines("app/carabiner " + command)).contains("-jar").doesNotContain(COMPILER);
     }

@@ -1,5 +1,5 @@
 /**
- * Issues certificates with the JDK's {@code keytool}, for the commands {@code init} and {@code bench}.
+ * Issues certificates with the JDK's {@code keytool}, for the command {@code init} and the benchmarks.
  *
  * <p>May use {@code config} and {@code base.text}.
  *
