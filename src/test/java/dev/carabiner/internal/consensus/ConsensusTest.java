@@ -30,7 +30,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
- * Plays the voters {@code a}, {@code b} and {@code c} to the member {@code d}, which has no seat.
+ * Plays the voters {@code a}, {@code b} and {@code c} to the member {@code d}, which does not vote.
  */
 class ConsensusTest {
     private static final Generation GENERATION = new Generation("0/g", 1, List.of("a", "b", "c"));
@@ -52,7 +52,7 @@ class ConsensusTest {
             contacts,
             new ConsensusEnvironment(time, time, new Random(1), LogLimits.DEFAULT, ConsensusListener.NONE),
             new VoterPlan(3),
-            true);
+            false);
 
     private void hears(String from, boolean committed) {
         Packet.Announcement news =

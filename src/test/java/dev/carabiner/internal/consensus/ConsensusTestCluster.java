@@ -3,6 +3,8 @@ package dev.carabiner.internal.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.base.binary.Format;
+import dev.carabiner.internal.consensus.journal.InstantDisk;
+import dev.carabiner.internal.consensus.journal.JournalListener;
 import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.packets.PacketCodec;
 import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
@@ -10,8 +12,11 @@ import dev.carabiner.internal.consensus.seat.ConsensusListener;
 import dev.carabiner.internal.consensus.seat.LogLimits;
 import dev.carabiner.internal.consensus.seat.Seat;
 import dev.carabiner.internal.consensus.state.Generation;
-import dev.carabiner.internal.consensus.state.Operation;
 import dev.carabiner.internal.consensus.state.Tokens;
+import dev.carabiner.internal.consensus.state.VoterIds;
+import dev.carabiner.internal.consensus.storage.JournalContent;
+import dev.carabiner.internal.consensus.storage.JournalHead;
+import dev.carabiner.internal.consensus.storage.JournalStorage;
 import dev.carabiner.internal.consensus.voters.Location;
 import dev.carabiner.internal.consensus.voters.OpenContacts;
 import dev.carabiner.internal.consensus.voters.VoterPlan;
@@ -36,7 +41,8 @@ import java.util.stream.Stream;
 
 /**
  * Members that keep registers for three voters, in manual time, on a network that takes
- * a millisecond.
+ * a millisecond. Tests know each member by the id of its directory, such as {@code a}; the consensus
+ * knows it as {@link #voter}. No member restarts: a member under an earlier name has lost its directory.
  */
 public final class ConsensusTestCluster {
     private final ManualTime time = new ManualTime();
@@ -59,9 +65,6 @@ public final class ConsensusTestCluster {
     /** How long the next member is paused, in the middle of its periodic check. */
     long pauseMillis;
 
-    /** Whether the addresses of dead members refuse connections. */
-    boolean refuses;
-
     /** The member that fails once when it raises tokens. */
     String outOfMemory = "";
 
@@ -70,10 +73,8 @@ public final class ConsensusTestCluster {
 
     /** The newest format that all members know. */
     int format = Format.NEWEST;
-    /** The name of each member that has one. */
+    /** The names of the members that are not named after their directories. Set one before the start. */
     final Map<String, String> names = new HashMap<>();
-    /** The members that {@code cluster.join} does not list. */
-    final Set<String> unlisted = new HashSet<>();
 
     /** Each register is one number, its newest token. Clocks play no part. */
     private final class NumberTokens implements Tokens {
@@ -122,7 +123,7 @@ public final class ConsensusTestCluster {
     }
 
     void start(String id) {
-        ScriptedBus bus = new ScriptedBus((to, message) -> transmit(id, to, message.copy()));
+        ScriptedBus bus = new ScriptedBus((to, message) -> transmit(id, VoterIds.directoryOf(to), message.copy()));
         OpenContacts contacts = new OpenContacts() {
             @Override
             public int format() {
@@ -137,14 +138,9 @@ public final class ConsensusTestCluster {
             }
 
             @Override
-            public boolean isListed(String other) {
-                return !unlisted.contains(other);
-            }
-
-            @Override
             public Optional<Location> locationOf(String other) {
-                return Optional.ofNullable(names.get(other))
-                        .filter(name -> other.equals(id) || connected().contains(other))
+                return VoterIds.nameOf(other)
+                        .filter(name -> other.equals(voter(id)) || connected().contains(other))
                         .map(name -> new Location(name, "", ""));
             }
 
@@ -157,17 +153,13 @@ public final class ConsensusTestCluster {
             public Collection<String> connected() {
                 return members.keySet().stream()
                         .filter(other -> !other.equals(id) && !cut.test(id, other) && !closed.contains(other))
+                        .map(ConsensusTestCluster.this::voter)
                         .toList();
             }
 
             @Override
             public boolean hasEnded(String other) {
-                return dead.contains(other) && (refuses || isReplaced(other));
-            }
-
-            @Override
-            public boolean isReplaced(String other) {
-                return ended.contains(other);
+                return ended.contains(VoterIds.directoryOf(other));
             }
         };
         ConsensusEnvironment environment = new ConsensusEnvironment(
@@ -178,14 +170,23 @@ public final class ConsensusTestCluster {
                 ConsensusListener.NONE,
                 new NumberTokens(id),
                 () -> timeout);
-        members.put(id, new Consensus(id, bus, contacts, environment, plan, true));
+        JournalHead head = new JournalHead(id, names.getOrDefault(id, id), Map.of(), 0);
+        Future<JournalStorage> storage = JournalStorage.open(
+                new InstantDisk(), head, JournalContent.none(), environment.forJournal(), new JournalListener() {});
+        time.settle();
+        members.put(id, new Consensus(voter(id), bus, contacts, environment.with(storage.result()), plan, true));
+    }
+
+    /** Returns the id of a member in the consensus. */
+    String voter(String id) {
+        return VoterIds.durable(id, names.getOrDefault(id, id));
     }
 
     private void transmit(String from, String to, Buffer message) {
         var _ = time.after(Duration.ofMillis(1), () -> {
             if (!dead.contains(to) && !dead.contains(from) && !cut.test(from, to)) {
-                member(to).receive(from, message);
-                arrived.accept(PacketCodec.decode(from, message));
+                member(to).receive(voter(from), message);
+                arrived.accept(PacketCodec.decode(voter(from), message));
             }
         });
     }
@@ -218,7 +219,13 @@ public final class ConsensusTestCluster {
         return call;
     }
 
-    /** Lets members die, and all others find proof of that. */
+    /** Drains a member, and waits until it has given up its seat. */
+    void drain(String id) {
+        member(id).giveUpSeat();
+        var _ = outcome(member(id).leave());
+    }
+
+    /** Lets members die, and all others find proof that their directories are lost. */
     void end(String... ids) {
         dead.addAll(List.of(ids));
         ended.addAll(List.of(ids));
@@ -254,26 +261,19 @@ public final class ConsensusTestCluster {
         return member(id).generation().map(Generation::group);
     }
 
-    /** Lets a voter fail to apply an entry, so that it gives up its seat and lives on. */
-    void failApply(String id) {
-        outOfMemory = id;
-        var _ = leader().call(new Operation.Raise(1));
-        for (int millis = 0; millis < 1_000 && !outOfMemory.isEmpty(); millis++) {
-            time.passMillis(1);
-        }
-        assertThat(member(id).generation()).isEmpty();
-    }
-
+    /** Returns the voters, without the vacant seats. */
     List<String> voters() {
-        return leader().generation().orElseThrow().voters();
+        return leader().generation()
+                .orElseThrow()
+                .members()
+                .map(VoterIds::directoryOf)
+                .toList();
     }
 
     /** The voters that do not lead. */
     Stream<Consensus> followers() {
         Consensus leader = leader();
-        return voters().stream()
-                .flatMap(id -> Stream.ofNullable(members.get(id)))
-                .filter(member -> member != leader);
+        return voters().stream().map(this::member).filter(member -> member != leader);
     }
 
     /** A member that does not vote. */

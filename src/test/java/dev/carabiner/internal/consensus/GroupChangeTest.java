@@ -84,14 +84,16 @@ class GroupChangeTest {
     void beginAnew_withoutProofThatAMajorityHasEnded_isRefused() {
         ConsensusTestCluster cluster = new ConsensusTestCluster("a", "b", "c");
         Optional<String> before = cluster.group("c");
-        assertThat(cluster.member("c").beginAnew("c").orElseThrow()).contains("have a leader");
+        assertThat(cluster.member("c").beginAnew(cluster.voter("c")).orElseThrow())
+                .contains("have a leader");
 
         cluster.end("a");
         cluster.kill("b");
-        cluster.refuses = true;
+
         cluster.pass(LONG);
 
-        assertThat(cluster.member("c").beginAnew("c").orElseThrow()).contains("may still be running");
+        assertThat(cluster.member("c").beginAnew(cluster.voter("c")).orElseThrow())
+                .contains("may still be running");
         assertThat(cluster.group("c")).isEqualTo(before);
     }
 
@@ -104,11 +106,12 @@ class GroupChangeTest {
         cluster.start("f");
         cluster.pass(LONG);
 
-        assertThat(cluster.member("d").beginAnew("a").orElseThrow()).contains("is not responding");
-        assertThat(cluster.member("d").beginAnew("e")).isEmpty();
+        assertThat(cluster.member("d").beginAnew(cluster.voter("a")).orElseThrow())
+                .contains("is not responding");
+        assertThat(cluster.member("d").beginAnew(cluster.voter("e"))).isEmpty();
         cluster.pass(LONG);
 
-        assertThat(cluster.group("d").orElseThrow()).endsWith("/e");
+        assertThat(cluster.group("d").orElseThrow()).endsWith("/" + cluster.voter("e"));
         assertThat(cluster.read("f")).contains(number(6));
     }
 
@@ -166,7 +169,7 @@ class GroupChangeTest {
     }
 
     @Test
-    void voter_thatCannotApplyAnEntry_getsTheRegistersAnew() {
+    void voter_thatCannotApplyAnEntry_appliesItLater() {
         ConsensusTestCluster cluster = new ConsensusTestCluster("a", "b", "c");
         cluster.write("a", number(5));
         cluster.outOfMemory = "b";
@@ -187,7 +190,7 @@ class GroupChangeTest {
         Packet.Announcement stale = new Packet.Announcement(
                 cluster.leader().generation().orElseThrow(),
                 true,
-                "a",
+                cluster.voter("a"),
                 VotingStatus.ELIGIBLE,
                 false,
                 false,
@@ -196,9 +199,9 @@ class GroupChangeTest {
         cluster.end("b", "c");
         cluster.start("d");
         cluster.pass(LONG);
-        assertThat(cluster.member("a").beginAnew("a")).isEmpty();
+        assertThat(cluster.member("a").beginAnew(cluster.voter("a"))).isEmpty();
 
-        cluster.member("a").receive("d", PacketCodec.encode(stale, Format.NEWEST));
+        cluster.member("a").receive(cluster.voter("d"), PacketCodec.encode(stale, Format.NEWEST));
         cluster.pass(LONG);
 
         assertThat(cluster.read("d")).contains(number(6));
@@ -208,7 +211,7 @@ class GroupChangeTest {
     @Test
     void voter_withASealThatOthersCouldCarryOutWithoutIt_doesNotGoOnAlone() {
         ConsensusTestCluster cluster = new ConsensusTestCluster("a", "b", "c");
-        var _ = cluster.member("c").leave();
+        cluster.drain("c");
         cluster.pass(LONG);
         Optional<Generation> ofTwo = cluster.member("b").generation();
         cluster.arrived = packet -> {

@@ -66,10 +66,10 @@ class LeadershipTest {
         cluster.kill("a");
 
         cluster.pass(Duration.ofMillis(1_300));
-        assertThat(cluster.member("b").leader()).contains("a");
+        assertThat(cluster.member("b").leader()).contains(cluster.voter("a"));
 
         cluster.pass(Duration.ofMillis(1_300));
-        assertThat(cluster.member("b").leader().orElseThrow()).isNotEqualTo("a");
+        assertThat(cluster.member("b").leader().orElseThrow()).isNotEqualTo(cluster.voter("a"));
     }
 
     @Test

@@ -64,7 +64,9 @@ class LivenessCheckTest {
         String spare = cluster.spare();
 
         cluster.kill(spare);
-        Future<Void> left = cluster.followers().findAny().orElseThrow().leave();
+        Consensus drained = cluster.followers().findAny().orElseThrow();
+        drained.giveUpSeat();
+        Future<Void> left = drained.leave();
         cluster.pass(Duration.ofSeconds(2));
 
         assertThat(cluster.voters()).doesNotContain(spare);

@@ -3,7 +3,6 @@ package dev.carabiner.internal.consensus;
 import static dev.carabiner.internal.consensus.ConsensusTestCluster.number;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.packets.VotingStatus;
 import dev.carabiner.internal.consensus.seat.LogLimits;
@@ -21,53 +20,15 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests how a group goes on whose voters fall behind, give up their seats, or come back as new lives. */
+/** Tests how a group goes on whose voters fall behind, or lose their directories. */
 class LostVoterTest {
     private static final Duration LONG = Duration.ofSeconds(15);
 
     private static List<String> followers(ConsensusTestCluster cluster) {
         return cluster.voters().stream()
-                .filter(id -> !id.equals(cluster.leaderId()) && !Generation.isVacant(id))
+                .filter(id -> !id.equals(cluster.leaderId()))
                 .toList();
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {Format.OLDEST, Format.NEWEST})
-    void generationOfTwo_ofWhichOneGivesUpItsSeat_goesOnByItself(int format) {
-        ConsensusTestCluster cluster = new ConsensusTestCluster("a", "b", "c");
-        cluster.format = format;
-        var _ = cluster.member("c").leave();
-        cluster.pass(LONG);
-        cluster.end("c");
-        cluster.write("a", number(5));
-
-        cluster.failApply(followers(cluster).get(0));
-        cluster.pass(Duration.ofSeconds(5));
-
-        assertThat(cluster.read("a")).contains(number(6));
-        assertThat(cluster.read("b")).contains(number(6));
-    }
-
-    @Test
-    void voter_thatGivesUpItsSeatBesideNewMembers_formsNoEmptyGroupDuringAShortCut() {
-        ConsensusTestCluster cluster = new ConsensusTestCluster("a", "b", "c");
-        cluster.write("a", number(5));
-        String failed = followers(cluster).get(0);
-        List<String> fresh = List.of(failed, "d", "e");
-
-        cluster.failApply(failed);
-        cluster.cut = (from, to) -> fresh.contains(from) != fresh.contains(to);
-        cluster.start("d");
-        cluster.start("e");
-        cluster.pass(Duration.ofMillis(1_500));
-        assertThat(cluster.group(failed)).isEmpty();
-
-        cluster.cut = (from, to) -> false;
-        cluster.pass(LONG);
-        assertThat(cluster.read(failed)).contains(number(5));
     }
 
     @Test
@@ -89,28 +50,10 @@ class LostVoterTest {
         assertThat(cluster.read(behind)).contains(number(5));
     }
 
-    @Test
-    void lastVoter_ofAFirstGenerationWhoseOtherFollowerHasFailed_waitsForAnOperator() {
-        ConsensusTestCluster cluster = new ConsensusTestCluster("a", "b", "c");
-        String leader = cluster.leaderId();
-        String behind = followers(cluster).get(0);
-        String failing = followers(cluster).get(1);
-        Optional<String> before = cluster.group(behind);
-        cluster.cut = (from, to) -> from.equals(leader) && to.equals(behind);
-        cluster.write(leader, number(5));
-        cluster.failApply(failing);
-        cluster.end(leader);
-        cluster.pass(LONG);
-
-        assertThat(cluster.group(behind)).as("without the acknowledged write").isEqualTo(before);
-        assertThat(cluster.member(behind).status().present()).containsExactly(behind);
-        assertThat(cluster.member(failing).status().survivors()).containsExactly(behind);
-    }
-
     /** Returns a cluster of which {@code a} and {@code b} have died, and whose addresses stay silent. */
     private static ConsensusTestCluster withTwoSilentVoters() {
         ConsensusTestCluster cluster = new ConsensusTestCluster("a", "b", "c");
-        cluster.names.putAll(Map.of("a", "first", "b", "second", "c", "third"));
+
         cluster.write("c", number(5));
         cluster.pass(LONG);
         cluster.vanish("a");
@@ -127,15 +70,15 @@ class LostVoterTest {
     @Test
     void beginAnew_afterVotersCameBackAtOtherAddresses_worksThroughOneOfThem() {
         ConsensusTestCluster cluster = withTwoSilentVoters();
-        start(cluster, "d", "first");
-        assertThat(cluster.member("c").status().out()).containsExactly("a");
+        start(cluster, "d", "a");
+        assertThat(cluster.member("c").status().out()).containsExactly(cluster.voter("a"));
         assertThat(cluster.member("d").status().survivors()).isEmpty();
-        start(cluster, "e", "second");
+        start(cluster, "e", "b");
 
         assertThat(List.of("c", "d", "e"))
                 .allSatisfy(id ->
-                        assertThat(cluster.member(id).status().survivors()).containsExactly("c"));
-        assertThat(cluster.member("e").beginAnew("c")).isEmpty();
+                        assertThat(cluster.member(id).status().survivors()).containsExactly(cluster.voter("c")));
+        assertThat(cluster.member("e").beginAnew(cluster.voter("c"))).isEmpty();
         cluster.pass(LONG);
 
         assertThat(cluster.read("d")).contains(number(6));
@@ -150,9 +93,8 @@ class LostVoterTest {
         List<Packet> fresh = new ArrayList<>();
         cluster.arrived = packet ->
                 Stream.of(packet).filter(Packet.Fresh.class::isInstance).forEach(fresh::add);
-        cluster.refuses = true;
 
-        followers(cluster).forEach(cluster::kill);
+        followers(cluster).forEach(cluster::end);
         cluster.pass(LONG);
 
         assertThat(cluster.group(spare)).isEqualTo(before);
@@ -162,20 +104,11 @@ class LostVoterTest {
     @Test
     void beginAnew_besideNewMembersWithOtherNames_isRefused() {
         ConsensusTestCluster cluster = withTwoSilentVoters();
-        start(cluster, "d", "first");
-        start(cluster, "e", "fourth");
+        start(cluster, "d", "a");
+        start(cluster, "e", "e");
 
-        assertThat(cluster.member("c").beginAnew("c").orElseThrow()).contains("may still be running");
-    }
-
-    @Test
-    void beginAnew_besideANamesakeThatIsNotListed_isRefused() {
-        ConsensusTestCluster cluster = withTwoSilentVoters();
-        cluster.unlisted.add("e");
-        start(cluster, "d", "first");
-        start(cluster, "e", "second");
-
-        assertThat(cluster.member("c").beginAnew("c").orElseThrow()).contains("may still be running");
+        assertThat(cluster.member("c").beginAnew(cluster.voter("c")).orElseThrow())
+                .contains("may still be running");
     }
 
     @Test
@@ -203,6 +136,19 @@ class LostVoterTest {
         assertThat(namesakes.isReplaced("third life")).isFalse();
     }
 
+    /** An old journal may name a voter without a directory. */
+    @Test
+    void namesake_thatIsNotListed_provesNothingAboutAVoterWithoutADirectory() {
+        OpenContacts contacts = () -> List.of("second life");
+        SameNameCheck namesakes = new SameNameCheck("self", contacts, (to, packet) -> {});
+        namesakes.onAnnouncement(news("first life"), 0);
+        namesakes.onAnnouncement(news("second life"), 0);
+
+        namesakes.onPong("second life", -1);
+
+        assertThat(namesakes.isReplaced("first life")).isFalse();
+    }
+
     private static Packet.Announcement news(String voter) {
         Generation generation = new Generation("0/g", 1, List.of(voter));
         return new Packet.Announcement(
@@ -223,6 +169,7 @@ class LostVoterTest {
         cluster.start("f");
         cluster.pass(LONG);
 
-        assertThat(cluster.member("f").status().survivors()).containsExactly(followers.get(3), followers.get(2));
+        assertThat(cluster.member("f").status().survivors())
+                .containsExactly(cluster.voter(followers.get(3)), cluster.voter(followers.get(2)));
     }
 }

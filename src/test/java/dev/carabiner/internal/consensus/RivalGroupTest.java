@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** Tests that no member gives up its group for one that only says that it lives. */
 class RivalGroupTest {
     private static final Duration LONG = Duration.ofSeconds(15);
-    private static final Generation RIVAL = new Generation("0/x", 1, List.of("x", "y", "z"));
+    private static final Generation RIVAL = new Generation("0/x", 1, List.of("dir:x:x", "dir:y:y", "dir:z:z"));
     private static final OperationResult COMMITTED =
             new OperationResult.Applied(new Version(1, 9), Version.NONE, Optional.empty());
 
@@ -53,7 +53,7 @@ class RivalGroupTest {
         cluster.pass(LONG);
         cluster.write(other, number(7));
 
-        hear(cluster.leader(), sleeper, old, sleeper);
+        hear(cluster.leader(), cluster.voter(sleeper), old, cluster.voter(sleeper));
         cluster.pass(LONG);
 
         assertThat(cluster.read(other)).contains(number(7));
@@ -63,36 +63,36 @@ class RivalGroupTest {
     void lastVoter_thatHearsOfAGroupWithoutALeader_keepsItsRegisters() {
         ConsensusTestCluster cluster = new ConsensusTestCluster("a", "b", "c");
         cluster.write("c", number(5));
+        cluster.pass(Duration.ofSeconds(1));
         cluster.end("a", "b");
         cluster.start("d");
         cluster.pass(LONG);
 
-        hear(cluster.member("c"), "d", RIVAL, "");
+        hear(cluster.member("c"), cluster.voter("d"), RIVAL, "");
         cluster.pass(LONG);
 
-        assertThat(cluster.member("c").beginAnew("c")).isEmpty();
+        assertThat(cluster.member("c").beginAnew(cluster.voter("c"))).isEmpty();
         cluster.pass(LONG);
         assertThat(cluster.read("d")).contains(number(6));
     }
 
-    /** It is alone in its group, so only the rival gives it a reason to wait. */
+    /** It has no seat, and the voters of its own group have ended. So only the rival gives it a reason to wait. */
     @Test
     void member_thatLeavesItsGroupBesideARival_formsNoneDuringAShortCut() {
-        ConsensusTestCluster cluster = pair();
-        cluster.write("a", number(0));
-        var _ = cluster.member("b").leave();
-        cluster.pass(LONG);
-        cluster.vanish("b");
-        hear(cluster.member("a"), "y", RIVAL, "x");
-
-        cluster.failApply("a");
-        cluster.member("a").formAlone();
+        ConsensusTestCluster cluster = new ConsensusTestCluster("a", "b", "c", "d");
+        cluster.end("a", "b", "c");
+        for (int millis = 0; millis < 5_000 && cluster.group("d").isPresent(); millis += 10) {
+            hear(cluster.member("d"), cluster.voter("y"), RIVAL, cluster.voter("x"));
+            cluster.pass(Duration.ofMillis(10));
+        }
+        List.of("a", "b", "c").forEach(cluster::vanish);
+        cluster.member("d").formAlone();
 
         cluster.pass(Duration.ofSeconds(1));
-        assertThat(cluster.group("a")).isEmpty();
+        assertThat(cluster.group("d")).isEmpty();
 
         cluster.pass(LONG);
-        assertThat(cluster.group("a")).isPresent();
+        assertThat(cluster.group("d")).isPresent();
     }
 
     @Test

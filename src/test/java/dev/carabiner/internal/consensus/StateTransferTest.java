@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -109,7 +110,8 @@ class StateTransferTest {
                 }
             };
 
-            var _ = cluster.leader().seal(List.of("a", "b", "d"), "a");
+            var _ = cluster.leader()
+                    .seal(Stream.of("a", "b", "d").map(cluster::voter).toList(), cluster.voter("a"));
             cluster.pass(Duration.ofSeconds(8));
 
             for (String id : List.of("a", "b", "c", "d")) {

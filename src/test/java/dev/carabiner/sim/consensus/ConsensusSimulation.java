@@ -3,6 +3,10 @@ package dev.carabiner.sim.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.consensus.Consensus;
+import dev.carabiner.internal.consensus.host.SimDataDirectory;
+import dev.carabiner.internal.consensus.host.SimHost;
+import dev.carabiner.internal.consensus.journal.JournalFile;
+import dev.carabiner.internal.consensus.journal.JournalListener;
 import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
 import dev.carabiner.internal.consensus.seat.ConsensusListener;
 import dev.carabiner.internal.consensus.seat.LogLimits;
@@ -13,10 +17,14 @@ import dev.carabiner.internal.consensus.state.OperationResult;
 import dev.carabiner.internal.consensus.state.Registers;
 import dev.carabiner.internal.consensus.state.Tokens;
 import dev.carabiner.internal.consensus.state.Version;
+import dev.carabiner.internal.consensus.state.VoterIds;
+import dev.carabiner.internal.consensus.storage.Storage;
+import dev.carabiner.internal.consensus.voters.Location;
 import dev.carabiner.internal.consensus.voters.OpenContacts;
 import dev.carabiner.internal.consensus.voters.VoterPlan;
 import dev.carabiner.internal.ports.MemberBus;
 import dev.carabiner.sim.SimContext;
+import dev.carabiner.sim.SimDisk;
 import dev.carabiner.sim.SimEngine;
 import dev.carabiner.sim.SimNetwork;
 import dev.carabiner.sim.SimScheduler;
@@ -38,16 +46,22 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Members with registers under consensus, in simulated time and with faults. Clients at each member
  * read and write all the time. Checks that all members see one history, in which each operation
  * stands at one moment between its call and its answer.
+ *
+ * <p>A member that is killed may lose its directory, but a majority of the voters never does, unless
+ * all do.
  */
 final class ConsensusSimulation {
     private static final List<String> REGISTERS = List.of("a", "b", "c");
     private static final Duration STORM = Duration.ofSeconds(40);
-    private static final Duration CALM = Duration.ofSeconds(10);
+
+    /** Voters that restart without the others wait ten seconds for them. */
+    private static final Duration CALM = Duration.ofSeconds(15);
 
     private final SimScheduler scheduler;
     private final SimNetwork network;
@@ -56,9 +70,14 @@ final class ConsensusSimulation {
     private final int members;
     private final int seats;
     private final LogLimits logLimits;
+    private final List<SimDisk> disks;
+    /** The members that have opened their journals, by their ids in the consensus. */
     private final Map<String, Member> living = new LinkedHashMap<>();
+
     private final History history = new History();
-    private int lives;
+    /** The id in the consensus of each process that has started. */
+    private final Map<String, String> ids = new HashMap<>();
+
     private int writes;
     private final boolean listed;
     private boolean mayKill;
@@ -83,6 +102,7 @@ final class ConsensusSimulation {
         members = seats + random.nextInt(3);
         logLimits = new LogLimits(random.nextBoolean() ? 40 : 400, random.nextBoolean() ? 2_000 : 1 << 20, 50);
         listed = random.nextBoolean();
+        disks = Stream.generate(() -> new SimDisk(scheduler)).limit(members).toList();
     }
 
     /** Compares what the members apply. There is one history, however many tell of it. */
@@ -144,8 +164,12 @@ final class ConsensusSimulation {
         }
 
         private void check(String member, Version at, Operation operation, OperationResult answer) {
-            if (at.index() == 2) {
-                opens(member);
+            Generation generation = living(member).consensus.generation().orElseThrow();
+            if (generation.voters().size() == 1) {
+                return; // A single voter applies an entry before its sync, and a restart may replace it.
+            }
+            if (at.index() == Generation.OPENING_INDEX) {
+                opens(generation);
             }
             Operation known = entries.putIfAbsent(at, operation);
             if (known != null) {
@@ -162,8 +186,7 @@ final class ConsensusSimulation {
         }
 
         /** When a generation begins to serve, no other group may be able to. */
-        private void opens(String member) {
-            Generation generation = living(member).consensus.generation().orElseThrow();
+        private void opens(Generation generation) {
             if (generation.voters().size() < seats || !open.add(generation)) {
                 return;
             }
@@ -279,8 +302,12 @@ final class ConsensusSimulation {
         }
     }
 
+    /** One process, from the moment at which its journal is open. */
     private final class Member implements MemberBus, OpenContacts {
+        /** Its id in the consensus, which a later process with the same directory has too. */
         private final String id;
+
+        private final String process;
         private final int place;
         private Duration timeout = Seat.ELECTION_TIMEOUT;
         private final SimContext context;
@@ -288,11 +315,11 @@ final class ConsensusSimulation {
         private final long searchedNanos = scheduler.nowNanos()
                 + scheduler.between(Duration.ZERO, Duration.ofSeconds(1)).toNanos();
 
-        Member(String id, int place) {
+        Member(String id, int place, SimContext context, Storage storage) {
             this.id = id;
+            this.process = context.name();
             this.place = place;
-            this.context = scheduler.context(id);
-            var _ = engine.join(id, context);
+            this.context = context;
             this.consensus = new Consensus(
                     id,
                     this,
@@ -304,7 +331,8 @@ final class ConsensusSimulation {
                             logLimits,
                             history,
                             Tokens.NONE,
-                            () -> timeout),
+                            () -> timeout,
+                            storage),
                     new VoterPlan(seats),
                     true);
         }
@@ -320,8 +348,10 @@ final class ConsensusSimulation {
         }
 
         @Override
-        public boolean hasEnded(String other) {
-            return !living.containsKey(other) && network.connects(id, other);
+        public Optional<Location> locationOf(String other) {
+            return VoterIds.nameOf(other)
+                    .filter(name -> living.containsKey(other))
+                    .map(name -> new Location(name, "", ""));
         }
 
         @Override
@@ -331,18 +361,16 @@ final class ConsensusSimulation {
 
         @Override
         public void send(String memberId, Buffer message) {
-            Buffer sent = message.copy();
-            network.mesh()
-                    .send(
-                            id,
-                            memberId,
-                            () -> Optional.ofNullable(living.get(memberId))
-                                    .ifPresent(to -> to.consensus.receive(id, sent)));
+            Member to = living.get(memberId);
+            if (to != null) {
+                Buffer sent = message.copy();
+                network.mesh().send(process, to.process, () -> to.consensus.receive(id, sent));
+            }
         }
 
         @Override
         public void onClosed(Consumer<String> listener) {
-            network.mesh().onClosed(id, listener);
+            network.mesh().onClosed(process, other -> listener.accept(Objects.requireNonNull(ids.get(other))));
         }
 
         /** Reads a register, and perhaps writes it, again and again. */
@@ -376,10 +404,19 @@ final class ConsensusSimulation {
     }
 
     private void join(int place) {
-        // Which member has the lowest id changes with each life.
-        Member member = new Member((char) ('a' + random.nextInt(26)) + "" + ++lives, place);
-        living.put(member.id, member);
-        member.context.run(member::work);
+        SimContext context = scheduler.context("p" + ids.size());
+        SimDataDirectory directory = new SimDataDirectory(disks.get(place), context, random, new JournalListener() {});
+        String id = directory.voter(SimHost.name(place));
+        scheduler.note("start " + context.name() + " as " + id);
+        ids.put(context.name(), id);
+        var _ = engine.join(context.name(), context);
+        context.enter(() -> directory
+                .start(SimHost.name(place), new ConsensusEnvironment(context, context, random, logLimits))
+                .onSuccess(storage -> context.run(() -> {
+                    Member member = new Member(id, place, context, storage);
+                    living.put(id, member);
+                    member.work();
+                })));
     }
 
     private void joinLater(int place) {
@@ -461,13 +498,16 @@ final class ConsensusSimulation {
                             .orElse(0);
                     kills++;
                     kill(member);
+                    if (random.nextBoolean()) {
+                        loseDirectory(member);
+                    }
                     joinLater(member.place);
                 }
             }
             case 2, 3 -> {
                 if (!member.context.isPaused()) {
                     scheduler.note("pause " + member.id);
-                    engine.pause(member.id);
+                    engine.pause(member.process);
                     scheduler
                             .world()
                             .runAfter(
@@ -477,12 +517,12 @@ final class ConsensusSimulation {
             }
             case 4 -> {
                 scheduler.note("cut off " + member.id);
-                engine.cutOff(Set.of(member.id));
+                engine.cutOff(Set.of(member.process));
             }
             case 5 -> {
                 if (member != other) {
                     scheduler.note("cut " + member.id + " to " + other.id);
-                    network.cutOneWay(member.id, other.id);
+                    network.cutOneWay(member.process, other.process);
                 }
             }
             case 6, 7, 8 -> {
@@ -491,12 +531,12 @@ final class ConsensusSimulation {
             }
             case 9 -> {
                 if (member != other) {
-                    network.mesh().reset(member.id, other.id);
+                    network.mesh().reset(member.process, other.process);
                 }
             }
             case 10 -> {
                 if (member != other) {
-                    network.mesh().resetHalf(member.id, other.id);
+                    network.mesh().resetHalf(member.process, other.process);
                 }
             }
             case 11 -> {
@@ -509,6 +549,10 @@ final class ConsensusSimulation {
                 if (random.nextInt(8) == 0) {
                     scheduler.note("power loss");
                     all.forEach(this::kill);
+                    all.forEach(each -> disks.get(each.place).losePower());
+                    if (all.size() == members && random.nextBoolean()) {
+                        all.forEach(this::loseDirectory);
+                    }
                     all.forEach(each -> joinLater(each.place));
                 }
             }
@@ -521,15 +565,23 @@ final class ConsensusSimulation {
         scheduler.note("kill " + member.id);
         living.remove(member.id);
         leaving.remove(member.id);
-        engine.kill(member.id);
+        engine.kill(member.process);
     }
 
-    /** Lets a member leave in order. Another life of it starts some time later. */
+    private void loseDirectory(Member member) {
+        scheduler.note(member.id + " is lost");
+        disks.get(member.place).put(JournalFile.NAME, Optional.empty());
+    }
+
+    /** Stops or drains a member. Another life of it starts some time later. */
     private void leave(Member member) {
         scheduler.note(member.id + " leaves");
         leaves++;
         leaving.add(member.id);
         member.context.run(() -> {
+            if (random.nextBoolean()) {
+                member.consensus.giveUpSeat();
+            }
             member.consensus.prepareToLeave();
             member.context.after(
                     scheduler.between(Duration.ZERO, Duration.ofMillis(500)),
@@ -552,7 +604,7 @@ final class ConsensusSimulation {
     }
 
     private void gone(Member member) {
-        if (living.containsKey(member.id)) {
+        if (!member.context.isKilled()) {
             kill(member);
             joinLater(member.place);
         }
@@ -561,7 +613,7 @@ final class ConsensusSimulation {
     private void resume(Member member) {
         if (member.context.isPaused() && !member.context.isKilled()) {
             scheduler.note("resume " + member.id);
-            engine.resume(member.id);
+            engine.resume(member.process);
         }
     }
 

@@ -80,14 +80,14 @@ final class FormingHosts implements ConsensusListener {
         return groups;
     }
 
-    /** Starts a member, with a disk if its settings name a directory. */
+    /** Starts a member, with an empty directory if it may vote. */
     @CanIgnoreReturnValue
     SimHost start(int host, Settings settings) {
         SimContext context = process(host);
         Random random = new Random(scheduler.random().nextLong());
-        Optional<SimDataDirectory> directory = settings.options()
-                .dataDir()
-                .map(path -> new SimDataDirectory(new SimDisk(scheduler), context, random, new JournalListener() {}));
+        Optional<SimDataDirectory> directory = settings.options().cluster().vote()
+                ? Optional.of(new SimDataDirectory(new SimDisk(scheduler), context, random, new JournalListener() {}))
+                : Optional.empty();
         SimHost member = new SimHost(addresses, context, SimHost.name(host), settings, directory);
         members.put(host, member);
         context.run(() -> {

@@ -8,11 +8,11 @@ import dev.carabiner.sim.SimScheduler;
 import dev.carabiner.sim.consensus.GroupSimulation.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Members start in ways for which the manual promises a single group, with round trips of up to
@@ -67,7 +67,7 @@ final class FormingSimulation {
 
     private final SimScheduler scheduler;
     private final FormingHosts hosts;
-    private final boolean durable;
+
     private final List<String> violations = new ArrayList<>();
 
     FormingSimulation(long seed) {
@@ -75,7 +75,6 @@ final class FormingSimulation {
         this.variant = seed / SCENARIOS.size() % 2 == 1;
         this.scheduler = new SimScheduler(seed * 0x9E3779B97F4A7C15L);
         this.hosts = new FormingHosts(scheduler);
-        this.durable = scheduler.chance(0.3);
     }
 
     void readAlong(Consumer<String> reader) {
@@ -241,13 +240,14 @@ final class FormingSimulation {
         Settings settings = loseTwoVoters();
         useAQuickNetwork();
         hosts.addresses.cutsReject(true);
-        String proposer =
-                Stream.of(1, 2, 3).map(hosts::id).min(String::compareTo).orElseThrow();
+        List<String> voters = IntStream.rangeClosed(1, 3)
+                .mapToObj(host -> hosts.start(host, settings).voter())
+                .toList();
+        int proposer = 1 + voters.indexOf(Collections.min(voters));
         for (int host = 1; host <= 3; host++) {
-            if (hosts.id(host).equals(proposer) == variant) {
+            if ((host == proposer) == variant) {
                 hosts.network.cutOneWay(hosts.id(host), hosts.id(0));
             }
-            hosts.start(host, settings);
         }
         scheduler.runFor(Duration.ofMillis(10));
         hosts.stall(0, Duration.ofSeconds(1));
@@ -268,7 +268,7 @@ final class FormingSimulation {
         scheduler.runFor(CUT);
     }
 
-    /** Three of the four hosts are enough for an empty group, but have to wait for an operator then. */
+    /** Two directories are lost. Three of the four hosts are enough for an empty group, but have to wait for an operator then. */
     private Settings loseTwoVoters() {
         Settings settings = Settings.of(4, THREE);
         hosts.startTogether(settings, 0, 1, 2);
@@ -289,9 +289,7 @@ final class FormingSimulation {
     }
 
     private Settings listing(VoterPlan plan, int... listed) {
-        Settings settings =
-                Settings.of(IntStream.of(listed).mapToObj(SimHost::name).toList(), plan);
-        return durable ? withDirectory(settings) : settings;
+        return Settings.of(IntStream.of(listed).mapToObj(SimHost::name).toList(), plan);
     }
 
     /** Returns the settings of {@code --form}. Such a member needs no other one for a second group. */
@@ -300,15 +298,11 @@ final class FormingSimulation {
     }
 
     private Settings onlyVoter() {
-        return withDirectory(listing(ONE, 0));
+        return listing(ONE, 0);
     }
 
     private Settings nonVoter(VoterPlan plan, int... listed) {
         return listing(plan, listed).with("cluster.vote", false);
-    }
-
-    private static Settings withDirectory(Settings settings) {
-        return settings.with("data.dir", "simulated");
     }
 
     private void formAlone(Settings settings) {
@@ -318,7 +312,7 @@ final class FormingSimulation {
     }
 
     private void startRefused(Settings settings) {
-        SimHost refused = hosts.start(2, withDirectory(settings));
+        SimHost refused = hosts.start(2, settings);
         scheduler.runFor(REFUSED_START);
         refused.consensus().generation().ifPresent(stored -> violations.add("StoredGroup: " + stored));
     }

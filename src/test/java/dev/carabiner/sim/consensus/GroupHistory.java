@@ -59,11 +59,11 @@ final class GroupHistory implements ConsensusListener {
         long finalCount = Long.MAX_VALUE;
     }
 
-    /** What one member has done in its present group. */
+    /** What one process has done in its present group. */
     private static final class Part {
         long count;
         Version applied = Version.NONE;
-        /** When it has failed, or has applied the seal that ends its group. */
+        /** When it has applied the seal that ends its group. */
         long mustLeaveNanos = -1;
 
         /** What it has just given up, unless it goes on alone with that. */
@@ -123,6 +123,11 @@ final class GroupHistory implements ConsensusListener {
         if (setup.hasOneVoter() && count < least) {
             violate("LostWrite", member + " reads " + count + " after " + least + " was confirmed");
         }
+    }
+
+    /** A process starts. It may lack entries that the last one with this id has applied. */
+    void starts(String member) {
+        parts.remove(member);
     }
 
     /** An operator asks a voter to begin anew from its present group. */
@@ -245,7 +250,6 @@ final class GroupHistory implements ConsensusListener {
         }
         if (member.failing) {
             member.failing = false;
-            part.mustLeaveNanos = scheduler.nowNanos();
             scheduler.note(id + " fails to apply " + at);
             reach("failed applies");
             throw new OutOfMemoryError("simulated");

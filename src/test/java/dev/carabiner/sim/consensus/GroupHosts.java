@@ -4,6 +4,7 @@ import dev.carabiner.internal.consensus.Consensus;
 import dev.carabiner.internal.consensus.ConsensusTestCluster;
 import dev.carabiner.internal.consensus.host.SimDataDirectory;
 import dev.carabiner.internal.consensus.host.SimHost;
+import dev.carabiner.internal.consensus.journal.JournalFile;
 import dev.carabiner.internal.consensus.journal.JournalListener;
 import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.packets.PacketCodec;
@@ -34,6 +35,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The hosts of a {@link GroupSimulation}, each with one member at a time. Partitions separate hosts,
@@ -62,8 +64,8 @@ final class GroupHosts {
     /** How many of the hosts may vote. */
     private final int voting;
 
-    /** The disk of the first host, if that has the only voter. */
-    private final SimDisk disk;
+    /** The disks of those hosts. The others have no directory. */
+    private final List<SimDisk> disks;
 
     private final GroupHistory history;
     /** The last life of each id of the consensus. */
@@ -81,7 +83,7 @@ final class GroupHosts {
         this.addresses = new SimAddresses(scheduler, network);
         this.logLimits = logLimits;
         this.voting = setup.founders() > 0 && scheduler.chance(0.25) ? setup.listed() : setup.voting();
-        this.disk = new SimDisk(scheduler);
+        this.disks = Stream.generate(() -> new SimDisk(scheduler)).limit(voting).toList();
         this.history = new GroupHistory(setup, scheduler, this);
         addresses.cutsReject(scheduler.chance(0.25));
         network.mesh().lateHellos(0.2);
@@ -100,10 +102,11 @@ final class GroupHosts {
     }
 
     void start(int host) {
-        // Which member has the lowest id changes with each life.
+        // Of two members, either may have the lower id.
         Member member = new Member((char) ('a' + scheduler.random().nextInt(26)) + "" + byProcess.size(), host);
         scheduler.note("start " + member.id + " on " + SimHost.name(host));
         lives.put(member.id, member);
+        history.starts(member.id);
         byProcess.put(member.process(), member);
         cutLinks();
         member.context.enter(member::start);
@@ -120,6 +123,14 @@ final class GroupHosts {
         engine.kill(member.process());
         if (moves) {
             addresses.move(SimHost.name(member.host));
+        }
+    }
+
+    /** Empties the directory of a member that was killed, if it had one. */
+    void loseDirectory(Member member) {
+        if (member.host < voting) {
+            scheduler.note(member.id + " is lost");
+            disks.get(member.host).put(JournalFile.NAME, Optional.empty());
         }
     }
 
@@ -175,8 +186,9 @@ final class GroupHosts {
             this.context = scheduler.context(process);
             var _ = engine.join(process, context);
             SimHost.Settings settings = setup.settings().with("cluster.vote", host < voting);
-            Optional<SimDataDirectory> directory = setup.hasOneVoter() && host == 0
-                    ? Optional.of(new SimDataDirectory(disk, context, scheduler.random(), new JournalListener() {}))
+            Optional<SimDataDirectory> directory = host < voting
+                    ? Optional.of(new SimDataDirectory(
+                            disks.get(host), context, scheduler.random(), new JournalListener() {}))
                     : Optional.empty();
             this.node = new SimHost(addresses, context, SimHost.name(host), settings, directory);
             this.id = node.voter();

@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 /**
  * Groups form, replace voters, meet and end, while any members stand still, are cut off, fail to
  * apply an entry, leave, and start anew. Unlike {@link ConsensusSimulation}, this one spares no
- * majority. Only the voter of a cluster with one seat has a data directory.
+ * majority: any restart may lose its directory, except that of the only voter.
  *
  * <p>{@link GroupHistory} checks what must never happen. This class checks <b>Stuck</b>: once the
  * faults have stopped, the cluster serves, or all members name the same voter for
@@ -69,6 +69,8 @@ final class GroupSimulation {
     private final boolean lags;
 
     private final Duration longPause;
+    /** The chance that a restart loses the directory. Groups meet only if a majority does. */
+    private final double losses;
 
     /**
      * The size of a cluster.
@@ -122,6 +124,7 @@ final class GroupSimulation {
         this.moves = random.nextInt(3) == 0;
         this.lags = random.nextInt(12) == 0;
         this.longPause = random.nextInt(12) == 0 ? LONGEST_PAUSE : LONG_PAUSE;
+        this.losses = setup.hasOneVoter() ? 0 : random.nextBoolean() ? 0.5 : 1;
         this.hosts = new GroupHosts(setup, scheduler, network, new LogLimits(lags ? 2 * LAG : 100, 1 << 20, 500));
         this.history = hosts.history();
     }
@@ -148,13 +151,13 @@ final class GroupSimulation {
         return new Outcome(history.violations(), history.reached());
     }
 
-    /** Cuts off all members but a bare majority of the voters, and restarts them. */
+    /** Cuts off all members but a bare majority of the voters, and restarts them with empty directories. */
     Outcome restartBesideAMajority() {
         IntStream.range(0, setup.hosts()).forEach(host -> startWithin(host, Duration.ofSeconds(1)));
         scheduler.runUntil("one group of all members", HEALING_TIMEOUT, () -> serves(0));
         List<Member> majority = voters().subList(0, setup.plan().majority());
         hosts.partition(majority);
-        hosts.living().stream().filter(member -> !majority.contains(member)).forEach(this::restart);
+        hosts.living().stream().filter(member -> !majority.contains(member)).forEach(member -> restart(member, 1));
         scheduler.runFor(HEALING_TIMEOUT);
         return new Outcome(history.violations(), history.reached());
     }
@@ -163,7 +166,7 @@ final class GroupSimulation {
         List<Member> all = hosts.living();
         List<Member> some = all.stream().filter(member -> random.nextBoolean()).toList();
         Optional<Member> one = any(all);
-        switch (random.nextInt(17)) {
+        switch (random.nextInt(18)) {
             case 0 -> some.forEach(this::restart);
             case 1 -> one.ifPresent(this::restart);
             case 2 -> all.stream().filter(Member::isCutOff).forEach(this::restart);
@@ -173,7 +176,7 @@ final class GroupSimulation {
             case 7 -> leader().ifPresent(this::replaceTheGroupOf);
             case 8 -> one.ifPresent(member -> member.failing = true);
             case 9 -> leader().ifPresent(this::loseAWriteOf);
-            case 10 -> one.ifPresent(this::leave);
+            case 10 -> one.ifPresent(random.nextBoolean() ? this::leave : this::drain);
             case 11 ->
                 one.ifPresent(from -> any(all).filter(to -> to != from)
                         .ifPresent(to -> network.cutOneWay(from.process(), to.process())));
@@ -181,6 +184,7 @@ final class GroupSimulation {
                 one.ifPresent(member -> member.timeout =
                         scheduler.between(Seat.ELECTION_TIMEOUT, Seat.ELECTION_TIMEOUT.multipliedBy(3)));
             case 13 -> one.ifPresent(this::beginAnewIfSound);
+            case 14 -> leader().ifPresent(this::loseAVoterBesideAVacancy);
             default -> hosts.partition(List.of());
         }
     }
@@ -208,8 +212,15 @@ final class GroupSimulation {
     }
 
     private void restart(Member member) {
+        restart(member, losses);
+    }
+
+    private void restart(Member member, double chanceOfLoss) {
         if (!member.context.isKilled()) {
             hosts.kill(member, moves && member.host < setup.listed());
+            if (scheduler.chance(chanceOfLoss)) {
+                hosts.loseDirectory(member);
+            }
             startWithin(member.host, Duration.ofSeconds(random.nextInt(4) == 0 ? 8 : 1));
         }
     }
@@ -233,10 +244,25 @@ final class GroupSimulation {
         scheduler.world().runAfter(Duration.ofSeconds(8), () -> restart(member));
     }
 
-    /** Lets a leader sleep while its followers restart, so that another group may begin. */
+    private void drain(Member member) {
+        member.context.run(member.consensus()::giveUpSeat);
+        leave(member);
+    }
+
+    /** If two voters are left, the one that keeps its directory has every commit. */
+    private void loseAVoterBesideAVacancy(Member leader) {
+        any(followersOf(leader)).ifPresent(drained -> {
+            drain(drained);
+            scheduler.runFor(scheduler.between(Duration.ZERO, Duration.ofSeconds(1)));
+            any(voters()).ifPresent(this::restart);
+        });
+    }
+
+    /** Lets a leader sleep while its followers restart, or all others do, so that another group may begin. */
     private void replaceTheGroupOf(Member leader) {
         pause(leader, longPause);
-        followersOf(leader).stream().limit(setup.plan().majority()).forEach(this::restart);
+        List<Member> struck = random.nextBoolean() ? followersOf(leader) : hosts.living();
+        struck.stream().filter(member -> member != leader).forEach(this::restart);
         scheduler.runFor(Duration.ofSeconds(5));
         any(hosts.living()).ifPresent(this::beginAnewIfSound);
     }

@@ -25,13 +25,13 @@ import java.util.function.Consumer;
 
 /**
  * An operator does what the manual allows, in any order: stops, drains and starts members, changes the
- * number of voters, adds directories and moves addresses. One fault strikes beside that. On top of
+ * number of voters and moves addresses. One fault strikes beside that. On top of
  * {@link PowerHistory}, this checks:
  *
  * <ul>
  *   <li><b>Stuck</b>: whenever a quorum of the newest generation runs with its directories, and a listed member
  *       runs, all members serve.
- *   <li><b>SeatGivenUp</b>: a durable voter that stops beside a quorum, and without a spare, still votes.
+ *   <li><b>SeatGivenUp</b>: a voter that stops beside a quorum, and without a spare, still votes.
  *   <li><b>Seats</b>: once all members run, the generation has as many voters as were asked for.
  *   <li><b>NoWayOut</b>: if all members run and the quorum is lost, each names a member to begin anew with.
  * </ul>
@@ -70,17 +70,14 @@ final class OperatorSimulation {
     }
 
     Outcome run() {
-        boolean bare = random.nextInt(5) == 0;
-        hosts.all().forEach(host -> host.durable = !bare);
+
         history.keepTheFirst();
         history.checkVacancies();
         hosts.all().forEach(hosts::start);
         serves();
-        if (bare) {
-            addDirectories();
-        }
+
         int steps = 2 + random.nextInt(6);
-        int faultAt = harmed ? steps : random.nextInt(steps);
+        int faultAt = random.nextInt(steps);
         for (int step = 0; step < steps && history.violations().isEmpty(); step++) {
             if (step == faultAt) {
                 scheduler.world().runAfter(upTo(1_000), this::strike);
@@ -198,24 +195,6 @@ final class OperatorSimulation {
         await("Stuck", "a token", () -> takers.highest() > before);
     }
 
-    private void addDirectories() {
-        for (Host host : shuffled()) {
-            history.reach("added directories");
-            stop(List.of(host), Incarnation::leave);
-            host.durable = true;
-            startAll();
-            if (!harmed
-                    && host.journal().hasSeat()
-                    && hosts.all().size() == hosts.setup.plan().seats()
-                    && random.nextInt(4) == 0) {
-                harm();
-                hosts.running().forEach(process -> process.moves = true);
-                hosts.all().forEach(hosts::kill);
-                startAll();
-            }
-        }
-    }
-
     private void act(boolean undisturbed) {
         Host one = shuffled().get(0);
         switch (random.nextInt(9)) {
@@ -290,16 +269,12 @@ final class OperatorSimulation {
             default -> {
                 scheduler.note("the directory of host " + victim.number + " is lost");
                 history.reach("deleted directories");
-                harm();
+                harmed = true;
+                history.keepTheState();
                 hosts.kill(victim);
                 victim.disk.put(JournalFile.NAME, Optional.empty());
             }
         }
-    }
-
-    private void harm() {
-        harmed = true;
-        history.keepTheState();
     }
 
     private void startAll() {

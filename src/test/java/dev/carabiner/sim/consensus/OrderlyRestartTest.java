@@ -263,16 +263,6 @@ final class OrderlyRestartTest {
     }
 
     @Test
-    void onlyDirectory_afterAllHaveMoved_isNamed() {
-        PowerHosts hosts = hosts(3, THREE);
-        hosts.all().forEach(host -> host.durable = host.number == 0);
-        startAll(hosts).running().forEach(one -> one.moves = true);
-        hosts.all().forEach(hosts::kill);
-
-        assertThat(beginAnew(hosts).host.number).isZero();
-    }
-
-    @Test
     void rollingRestart_ofFourMembers_raisesNoTokens() {
         PowerHosts hosts = startAll(hosts(4, THREE));
         for (int restart = 0; restart < 24; restart++) {

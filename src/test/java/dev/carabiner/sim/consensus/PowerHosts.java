@@ -64,7 +64,9 @@ final class PowerHosts {
     final class Host {
         final int number;
         final SimDisk disk = new SimDisk(scheduler);
+        /** Whether its member has a directory. Without one, it does not vote. */
         boolean durable = true;
+
         boolean cutOff;
         Optional<Incarnation> process = Optional.empty();
 
@@ -213,7 +215,8 @@ final class PowerHosts {
             SimDataDirectory own = new SimDataDirectory(host.disk, context, random, this);
             this.host = host;
             this.directory = host.durable ? Optional.of(own) : Optional.empty();
-            SimHost.Settings settings = setup.settings().with("cluster.vote", host.number < setup.voting());
+            SimHost.Settings settings =
+                    setup.settings().with("cluster.vote", host.durable && host.number < setup.voting());
             this.node = new SimHost(addresses, context, SimHost.name(host.number), settings, directory);
             this.voter = node.voter();
             scheduler.note("start " + id + " as " + voter

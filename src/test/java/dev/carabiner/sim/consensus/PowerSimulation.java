@@ -57,9 +57,6 @@ final class PowerSimulation {
     private final PowerHosts hosts;
     private final PowerHistory history;
 
-    /** Whether one of three members has no directory. The others then must not hand their seats to it. */
-    private final boolean mixed;
-
     PowerSimulation(long seed) {
         this.setup = SETUPS.get((int) (seed % SETUPS.size()));
         this.scheduler = new SimScheduler(seed * 0x9E3779B97F4A7C15L);
@@ -68,8 +65,7 @@ final class PowerSimulation {
         this.hosts =
                 new PowerHosts(setup, scheduler, network, new LogLimits(random.nextBoolean() ? 16 : 80, 1 << 14, 50));
         this.history = hosts.history();
-        this.mixed = setup.equals(new Setup(3, 3, THREE)) && random.nextInt(5) == 0;
-        hosts.all().get(0).durable = !mixed;
+
         hosts.all().stream().skip(setup.voting()).forEach(host -> host.durable = random.nextBoolean());
         network.mesh().lateHellos(0.2);
     }
@@ -79,34 +75,15 @@ final class PowerSimulation {
     }
 
     Outcome run() {
-        scheduler.note(setup + (mixed ? ", one without a directory" : ""));
+        scheduler.note(setup.toString());
         hosts.all().forEach(host -> hosts.startWithin(host, Duration.ofMillis(300)));
-        if (begins()) {
-            strikeOften();
-            if (calmsDown() && !setup.hasOneVoter() && !mixed && random.nextInt(3) == 0) {
-                harmDirectories();
-            }
+        history.keepTheFirst();
+        scheduler.runFor(scheduler.between(Duration.ZERO, Duration.ofSeconds(2)));
+        strikeOften();
+        if (calmsDown() && !setup.hasOneVoter() && random.nextInt(3) == 0) {
+            harmDirectories();
         }
         return new Outcome(history.violations(), history.reached());
-    }
-
-    /** Without a quorum of durable voters, members may begin several groups, of which only one lasts. */
-    private boolean begins() {
-        if (!mixed) {
-            history.keepTheFirst();
-            scheduler.runFor(scheduler.between(Duration.ZERO, Duration.ofSeconds(2)));
-            return true;
-        }
-        if (random.nextBoolean()) {
-            hosts.partition(some());
-            strikeOften();
-        }
-        if (!calmsDown() || !await("all members to vote", this::isWhole)) {
-            return false;
-        }
-        scheduler.runFor(Duration.ofSeconds(1)); // Until each has stored its seat, it may begin a group of its own.
-        history.keep(Optional.of(hosts.running().get(0).group()));
-        return true;
     }
 
     private void strikeOften() {
@@ -125,7 +102,7 @@ final class PowerSimulation {
 
     private void strike() {
         Optional<Incarnation> one = any(hosts.running());
-        switch (random.nextInt(mixed ? 13 : 18)) {
+        switch (random.nextInt(18)) {
             case 0, 1 -> crash(someOrAll(), random.nextBoolean());
             case 2, 3, 4, 5 -> ambush(any(List.of(Moment.values())).orElseThrow(), someOrAll());
             case 6 -> killThenCutPower(someOrAll());

@@ -54,7 +54,6 @@ class PowerSimulationTest {
         assertClean(
                 "operator",
                 seed -> new OperatorSimulation(seed).run(),
-                "added directories",
                 "begun anew",
                 "begun anew from a copy",
                 "changed numbers of voters",

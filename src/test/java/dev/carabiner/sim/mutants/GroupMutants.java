@@ -72,7 +72,7 @@ final class GroupMutants {
             Mutant.of(
                     "a voter skips an entry that it cannot apply",
                     "Its registers would differ from those of the others.",
-                    failing("GroupChangeTest#voter_thatCannotApplyAnEntry_getsTheRegistersAnew"),
+                    failing("GroupChangeTest#voter_thatCannotApplyAnEntry_appliesItLater"),
                     edit("RegisterStateMachine", "fail(thrown);", "")),
             Mutant.of(
                     "a leader stays out of a member's reach",

@@ -24,11 +24,6 @@ final class ProofMutants {
                             "rival.probe(from, announcement.generation(), nowNanos);",
                             "yieldTo(announcement.generation(), nowNanos);")),
             Mutant.of(
-                    "a voter that has given up its seat forms a group at once",
-                    "It waits for the other voters, which keep the registers.",
-                    failing(LOST + "voter_thatGivesUpItsSeatBesideNewMembers_formsNoEmptyGroupDuringAShortCut"),
-                    edit("Consensus", "generation.members().anyMatch(id -> !id.equals(self))", "false")),
-            Mutant.of(
                     "a voter that has given up its seat still counts",
                     "The others go on without it, or call for an operator.",
                     edit(OTHERS, "left.put(id, declared);", "")),
@@ -72,7 +67,7 @@ final class ProofMutants {
             Mutant.of(
                     "any namesake is a proof",
                     "Only cluster.join vouches for a name.",
-                    failing(LOST + "beginAnew_besideANamesakeThatIsNotListed_isRefused"),
+                    failing(LOST + "namesake_thatIsNotListed_provesNothingAboutAVoterWithoutADirectory"),
                     edit("SameNameCheck", "peers.isListed(id)", "true")),
             Mutant.of(
                     "a late proof counts",
