@@ -69,7 +69,7 @@ class CarabinerOptionsTest {
                         Duration.ZERO));
         assertThat(options.ring()).isEqualTo(new CarabinerOptions.Ring(256, "xxh3", 1));
         assertThat(options.limits())
-                .isEqualTo(new CarabinerOptions.Limits(65_536, 1_048_576, 20_000, OptionalInt.empty()));
+                .isEqualTo(new CarabinerOptions.Limits(65_536, 1_048_576, 20_000, OptionalInt.empty(), 32_768));
         assertThat(options.detection())
                 .isEqualTo(new CarabinerOptions.Detection(Duration.ofMillis(100), Duration.ofMillis(500)));
         assertThat(options.log()).isEqualTo(new CarabinerOptions.Log("text", "info"));
@@ -408,66 +408,11 @@ class CarabinerOptionsTest {
     }
 
     @Test
-    void raft_zeroFromAnySource_meansAutoAndIsDeprecated() throws IOException {
-        List<CarabinerOptions> zeros = List.of(
-                CarabinerOptions.load(
-                        Map.of(), Map.of("config", write("cluster: {raft: 0}").toString())),
-                CarabinerOptions.load(Map.of("CARABINER_CLUSTER_RAFT", "0"), Map.of()),
-                CarabinerOptions.load(Map.of(), Map.of("cluster.raft", "0")),
-                CarabinerOptions.defaults().with("cluster.raft", "0"));
-
-        assertThat(zeros).allSatisfy(zero -> {
-            assertThat(zero).isEqualTo(CarabinerOptions.defaults());
-            assertThat(zero.deprecations())
-                    .singleElement()
-                    .asString()
-                    .isEqualTo("cluster.raft: 0 is deprecated and means auto; set it to auto, or remove it");
-            assertThat(zero.with("cluster.raft", "auto").deprecations()).isEmpty();
-        });
-    }
-
-    @Test
-    void coldStartGrace_zeroWithRaftZero_isAcceptedUnlessAQuorumIsNeeded() {
-        CarabinerOptions zero =
-                CarabinerOptions.defaults().with(Map.of("cluster.raft", "0", "locks.coldStartGrace", "0s"));
-
-        assertThat(zero.locks().coldStartGrace()).isZero();
-        assertThat(zero.deprecations()).singleElement().asString().contains("remove locks.coldStartGrace too");
-        assertThatThrownBy(() -> zero.with("cluster.join", "a,b,c"))
-                .hasMessage("locks.coldStartGrace: 0s (expected: 1s to 720h)");
-    }
-
-    @Test
-    @SuppressWarnings("deprecation")
-    void deprecatedConstructors_useTheDefaultsForOtherComponents() {
-        CarabinerOptions options = CarabinerOptions.defaults();
-        CarabinerOptions.Cluster cluster = options.cluster();
-        CarabinerOptions.Locks locks = options.locks();
-
-        for (int raft : new int[] {0, 5}) {
-            assertThat(new CarabinerOptions.Cluster(
-                            cluster.name(),
-                            cluster.host(),
-                            cluster.port(),
-                            cluster.busPort(),
-                            List.of(),
-                            raft,
-                            Optional.empty()))
-                    .isEqualTo(
-                            options.with("cluster.raft", Integer.toString(raft)).cluster());
-        }
-        assertThat(new CarabinerOptions.Http(
-                        "127.0.0.1", new Port(8080, false), List.of(), List.of(), Optional.empty()))
-                .isEqualTo(options.http());
-        assertThat(new CarabinerOptions.Locks(
-                        locks.shards(),
-                        locks.ttlDefault(),
-                        locks.ttlMin(),
-                        locks.ttlMax(),
-                        locks.waitMax(),
-                        locks.waitersMax(),
-                        locks.coldStartGrace()))
-                .isEqualTo(locks);
+    void raft_zero_isRefused() {
+        assertThatThrownBy(() -> CarabinerOptions.defaults().with("cluster.raft", "0"))
+                .isInstanceOf(InvalidOptionException.class)
+                .hasMessageStartingWith("cluster.raft: 0 (expected: ")
+                .hasMessageContaining("auto");
     }
 
     @Test
@@ -571,7 +516,11 @@ class CarabinerOptionsTest {
                         "carabiner",
                         List.of("ES256", "EdDSA"),
                         Duration.ZERO,
-                        "scope"));
+                        "scope",
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Map.of()));
     }
 
     @ParameterizedTest

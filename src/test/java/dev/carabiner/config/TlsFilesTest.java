@@ -9,15 +9,11 @@ import dev.carabiner.TestAuthority.Wish;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Base64;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -54,17 +50,6 @@ class TlsFilesTest {
                 identity.keyPem(),
                 identity.authoritiesPem().orElseThrow());
         assertThat(again.isSameAs(identity)).isTrue();
-    }
-
-    @Test
-    @SuppressWarnings("deprecation")
-    void authorityDigests_areTheSha256OfEachCertificate() throws GeneralSecurityException {
-        Leaf leaf = leaf(Wish.USUAL);
-        byte[] encoded = Base64.getMimeDecoder().decode(AUTHORITY.pem().replaceAll("-----[A-Z ]+-----", ""));
-
-        assertThat(parse(leaf.certificate(), leaf.key(), AUTHORITY.pem()).authorityDigests())
-                .containsExactly(HexFormat.of()
-                        .formatHex(MessageDigest.getInstance("SHA-256").digest(encoded)));
     }
 
     @ParameterizedTest

@@ -203,6 +203,7 @@ public final class SimMembers {
                 0,
                 format,
                 "simulated",
+                true,
                 true);
         Membership membership = new Membership(
                 self,

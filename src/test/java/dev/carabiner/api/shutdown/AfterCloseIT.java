@@ -21,7 +21,6 @@ import dev.carabiner.OperationFailure;
 import dev.carabiner.PartitionHandler;
 import dev.carabiner.ShardHandler;
 import dev.carabiner.SingletonOptions;
-import dev.carabiner.SoleOptions;
 import dev.carabiner.TypedEntities;
 import dev.carabiner.TypedEntity;
 import dev.carabiner.client.AsyncClient;
@@ -86,7 +85,6 @@ final class AfterCloseIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    @SuppressWarnings("deprecation")
     void everyMethod_afterTheEnd_neitherHangsNorThrowsInPlaceOfAFuture(boolean withVertx) throws Exception {
         CarabinerOptions options = new ClusterSettings(1, Map.of("http.port", "0")).nextMember(Map.of());
         Carabiner member = TestCluster.await(Carabiner.join(new VertxOptions(), options));
@@ -108,7 +106,7 @@ final class AfterCloseIT {
                     member.ring().onChange(change -> {}),
                     member.keyed().consumer(name(), message -> {}),
                     member.keyed().shards(name(), 1, stub(ShardHandler.class)),
-                    member.deployOnOne(name(), () -> context -> Future.succeededFuture())));
+                    member.deploySingleton(name(), () -> context -> Future.succeededFuture())));
 
             TestCluster.await(withVertx ? vertx.close() : client.close());
             TestCluster.await(withVertx ? member.vertx().close() : member.close());
@@ -266,7 +264,6 @@ final class AfterCloseIT {
         }
     }
 
-    @SuppressWarnings("deprecation")
     private static Object argument(Class<?> type) {
         if (type == int.class || type == long.class) {
             return 1;
@@ -278,7 +275,6 @@ final class AfterCloseIT {
                         TimeUnit.SECONDS,
                         LockOptions.defaults().waitingForEver(),
                         SingletonOptions.defaults(),
-                        SoleOptions.defaults(),
                         EntityOptions.defaults(),
                         entityType(),
                         new DeliveryOptions(),

@@ -25,8 +25,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class JwtClaimsTest {
     private static final Instant NOW = Instant.ofEpochSecond(1_000_000);
-    private static final Jwt WANTED =
-            new Jwt(Path.of("keys"), "issuer", "carabiner", List.of("RS256"), Duration.ofSeconds(10), "scope");
+    private static final Jwt WANTED = new Jwt(
+            Path.of("keys"),
+            "issuer",
+            "carabiner",
+            List.of("RS256"),
+            Duration.ofSeconds(10),
+            "scope",
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Map.of());
 
     @Test
     void caller_goodToken_isItsSubjectWithItsScopesUntilItsEnd() {

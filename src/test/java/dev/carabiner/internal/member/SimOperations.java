@@ -23,7 +23,6 @@ import java.util.Optional;
 public final class SimOperations implements ClusterOperations {
     private static final ClusterDocument.Raft NO_VOTERS = new ClusterDocument.Raft(
             "",
-            0,
             List.of(),
             List.of(),
             List.of(),

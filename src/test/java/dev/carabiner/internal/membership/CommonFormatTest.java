@@ -35,6 +35,7 @@ class CommonFormatTest {
                         1,
                         newest[i],
                         "",
+                        true,
                         true))
                 .toList();
         return UNWRITTEN.next(format, 1, "c", members);

@@ -24,7 +24,7 @@ final class LockPlacementTest {
 
     private static Member member(String id, MemberState state, double weight, long incarnation, boolean votes) {
         return new Member(
-                id, id, state, Optional.empty(), weight, "h:1", Optional.empty(), 0, incarnation, 4, "", votes);
+                id, id, state, Optional.empty(), weight, "h:1", Optional.empty(), 0, incarnation, 4, "", votes, true);
     }
 
     private Optional<String> owner(@Nullable String before, Member... members) {

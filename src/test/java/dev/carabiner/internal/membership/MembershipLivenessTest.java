@@ -80,6 +80,18 @@ class MembershipLivenessTest {
 
     private static Member life(String id, long incarnation) {
         return new Member(
-                id, id, MemberState.ACTIVE, Optional.empty(), 1, "h:1", Optional.empty(), 0, incarnation, 1, "", true);
+                id,
+                id,
+                MemberState.ACTIVE,
+                Optional.empty(),
+                1,
+                "h:1",
+                Optional.empty(),
+                0,
+                incarnation,
+                1,
+                "",
+                true,
+                true);
     }
 }

@@ -229,6 +229,18 @@ class MembershipReconcilerTest {
 
     private static Member life(String name, String id, MemberState state, long incarnation) {
         return new Member(
-                name, id, state, Optional.empty(), 1, "h:1", Optional.empty(), 0, incarnation, Format.NEWEST, "", true);
+                name,
+                id,
+                state,
+                Optional.empty(),
+                1,
+                "h:1",
+                Optional.empty(),
+                0,
+                incarnation,
+                Format.NEWEST,
+                "",
+                true,
+                true);
     }
 }

@@ -160,6 +160,7 @@ class MembershipVerticleIT {
                 0,
                 Format.NEWEST,
                 "",
+                true,
                 true);
         MembershipSettings usual = MembershipSettings.of(RingHash.XXH3, 8, 1);
         MembershipSettings settings = usual.with(nameWait, usual.formatDelay(), false);

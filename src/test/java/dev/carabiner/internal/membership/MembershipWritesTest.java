@@ -46,7 +46,7 @@ final class MembershipWritesTest {
     }
 
     private static Member member(String id, MemberState state) {
-        return new Member(id, id, state, Optional.empty(), 1, id + ":1", Optional.empty(), 0, 1, 4, "", true);
+        return new Member(id, id, state, Optional.empty(), 1, id + ":1", Optional.empty(), 0, 1, 4, "", true, true);
     }
 
     private Future<Boolean> takeLocksOf(MemberState owner) {

@@ -35,6 +35,7 @@ class RingDescriptorTest {
                 1,
                 1,
                 "1.2.3",
+                true,
                 true);
         RingDescriptor descriptor = UNWRITTEN
                 .next(Format.NEWEST, 1, "c1", List.of(member("b", MemberState.LEAVING), full))
@@ -66,6 +67,7 @@ class RingDescriptorTest {
                             version,
                             1,
                             "",
+                            true,
                             true));
                 }
             }
@@ -188,7 +190,8 @@ class RingDescriptorTest {
     }
 
     private static Member member(String name, MemberState state) {
-        return new Member(name, name + "-1", state, Optional.empty(), 1, "h:1", Optional.empty(), 5, 1, 1, "", true);
+        return new Member(
+                name, name + "-1", state, Optional.empty(), 1, "h:1", Optional.empty(), 5, 1, 1, "", true, true);
     }
 
     @Test

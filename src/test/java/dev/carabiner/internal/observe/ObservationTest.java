@@ -202,19 +202,6 @@ final class ObservationTest {
     }
 
     @Test
-    void page_deprecatedAliases_followTheirMetrics() {
-        observation.locks().indeterminateBegan();
-        observation.locks().indeterminateBegan();
-        observation.locks().indeterminateEnded();
-        Exposition page = page();
-        assertThat(page.value("carabiner_shards_in_doubt")).isEqualTo(1);
-        assertThat(page.value("carabiner_shard_doubts_total")).isEqualTo(2);
-        assertThat(page.types)
-                .containsEntry("carabiner_shards_in_doubt", "gauge")
-                .containsEntry("carabiner_shard_doubts_total", "counter");
-    }
-
-    @Test
     void page_histogram_buckets_riseToTheCount() {
         for (long millis : new long[] {0, 3, 40, 700, 60_000}) {
             observation.locks().granted(TimeUnit.MILLISECONDS.toNanos(millis));

@@ -44,7 +44,8 @@ public final class ManualRing implements SharedRing {
     }
 
     private static Member member(String id, MemberState state) {
-        return new Member(id, id, state, Optional.empty(), 1, "127.0.0.1:5801", Optional.empty(), 0, 1, 1, "", true);
+        return new Member(
+                id, id, state, Optional.empty(), 1, "127.0.0.1:5801", Optional.empty(), 0, 1, 1, "", true, true);
     }
 
     public void show(RingView next) {

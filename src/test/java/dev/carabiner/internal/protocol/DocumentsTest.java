@@ -147,6 +147,7 @@ class DocumentsTest {
                 4,
                 1,
                 "",
+                true,
                 true);
         Member full = new Member(
                 "node-2",
@@ -160,6 +161,7 @@ class DocumentsTest {
                 5,
                 2,
                 "1.2.3",
+                true,
                 true);
 
         assertThat(MemberDocuments.list(List.of(bare, full)))
@@ -181,7 +183,6 @@ class DocumentsTest {
                                 3,
                                 new ClusterDocument.Raft(
                                         "auto",
-                                        1,
                                         List.of("node-1"),
                                         List.of("node-1"),
                                         List.of("10.0.0.7:5901"),
@@ -201,8 +202,8 @@ class DocumentsTest {
                                 3,
                                 List.of())
                         .toJson())
-                .isEqualTo(json("{'cluster':'carabiner-me','member':'node-1','consistency':'raft','members':3,"
-                        + "'raft':{'mode':'auto','members':1,"
+                .isEqualTo(json("{'cluster':'carabiner-me','member':'node-1','members':3,"
+                        + "'raft':{'mode':'auto',"
                         + "'voters':['node-1'],'durable':['node-1'],'missing':['10.0.0.7:5901'],'slow':['node-1'],'starved':[],'required':3,'survives':0,'state':'whole: one','leader':'node-1',"
                         + "'group':'117/node-1','generation':4,'begun':'1970-01-01T00:00:00Z'},'version':'0.1.0',"
                         + "'started':'1970-01-01T00:00:00Z','format':3,'unusableFiles':[]}"));

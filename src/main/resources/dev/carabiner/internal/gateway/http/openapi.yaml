@@ -1141,11 +1141,9 @@ paths:
                     cluster: shop
                     clusterId: 6f1c2a9e-3b7d-4e58-9a40-d2c81f5b7e63
                     member: node-1
-                    consistency: raft
                     members: 4
                     raft:
                       mode: '3'
-                      members: 3
                       voters: [node-1, node-2, node-3]
                       durable: [node-1, node-2, node-3]
                       missing: []
@@ -1934,7 +1932,7 @@ components:
     Cluster:
       type: object
       additionalProperties: true
-      required: [cluster, member, consistency, members, raft, version, started, format]
+      required: [cluster, member, members, raft, version, started, format]
       properties:
         cluster: {type: string}
         clusterId:
@@ -1943,24 +1941,14 @@ components:
             A random text that lasts as long as the leases and counters do. It tells two clusters of one name apart.
             Absent at members of 0.5.0 or older, and at one that has not had a quorum since its start.
         member: {$ref: '#/components/schemas/MemberName'}
-        consistency:
-          type: string
-          enum: [raft]
-          deprecated: true
-          description: A grant always needs a quorum. Use `raft.state` and `raft.survives` instead.
         members: {type: integer, format: int64, minimum: 0}
         raft:
           type: object
           additionalProperties: true
           description: The Raft group that stores the registers.
-          required: [mode, members, voters, missing, required, survives, state]
+          required: [mode, voters, missing, required, survives, state]
           properties:
             mode: {type: string, enum: [auto, '1', '3', '5', '7'], description: The setting `cluster.raft`.}
-            members:
-              type: integer
-              minimum: 0
-              deprecated: true
-              description: The number of reachable voters. Use `voters` and `missing` instead.
             voters: {type: array, items: {$ref: '#/components/schemas/MemberName'}, description: The names of the voters.}
             durable:
               type: array

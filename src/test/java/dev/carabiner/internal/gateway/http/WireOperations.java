@@ -172,7 +172,6 @@ public final class WireOperations implements Operations {
                                 3,
                                 new ClusterDocument.Raft(
                                         "3",
-                                        3,
                                         List.of("node-1", "node-2", "node-3"),
                                         List.of("node-1", "node-2"),
                                         List.of("10.0.0.7:5901"),
@@ -227,7 +226,8 @@ public final class WireOperations implements Operations {
                 full ? 3 : 0,
                 1,
                 full ? "1.2.3" : "",
-                !full);
+                !full,
+                true);
     }
 
     private static LockDocument lock() {

@@ -1,13 +1,19 @@
 package dev.carabiner.internal.holder.recipes;
 
+import dev.carabiner.BlockingLocks;
 import dev.carabiner.Lease;
+import dev.carabiner.LeaseSet;
 import dev.carabiner.LockException;
 import dev.carabiner.LockOptions;
+import dev.carabiner.LockRequest;
 import dev.carabiner.Locks;
+import dev.carabiner.PartitionHandler;
+import dev.carabiner.Partitions;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
@@ -66,6 +72,23 @@ public final class FakeLocks implements Locks {
         return granted.future();
     }
 
+    /** A canceled request keeps its place, and releases the lease once it is granted. */
+    @Override
+    public LockRequest request(String name, LockOptions options) {
+        Future<Lease> granted = acquire(name, options);
+        return new LockRequest() {
+            @Override
+            public Future<Lease> granted() {
+                return granted;
+            }
+
+            @Override
+            public Future<Void> cancel() {
+                return granted.compose(Lease::release).otherwiseEmpty();
+            }
+        };
+    }
+
     private void grantNext(String name) {
         Deque<Promise<Lease>> queue = waits.getOrDefault(name, new ArrayDeque<>());
         if (!held.containsKey(name) && !queue.isEmpty()) {
@@ -78,6 +101,26 @@ public final class FakeLocks implements Locks {
     @Override
     public <T> Future<T> withLock(String name, LockOptions options, Function<Lease, Future<T>> work) {
         throw new UnsupportedOperationException("withLock");
+    }
+
+    @Override
+    public Future<LeaseSet> acquireAll(Collection<String> names, LockOptions options) {
+        throw new UnsupportedOperationException("acquireAll");
+    }
+
+    @Override
+    public <T> Future<T> withLocks(Collection<String> names, LockOptions options, Function<LeaseSet, Future<T>> work) {
+        throw new UnsupportedOperationException("withLocks");
+    }
+
+    @Override
+    public Partitions partitions(String name, int count, LockOptions options, PartitionHandler handler) {
+        throw new UnsupportedOperationException("partitions");
+    }
+
+    @Override
+    public BlockingLocks blocking() {
+        throw new UnsupportedOperationException("blocking");
     }
 
     private final class Held implements Lease {
@@ -118,6 +161,11 @@ public final class FakeLocks implements Locks {
         @Override
         public Future<Void> renew() {
             return Future.succeededFuture();
+        }
+
+        @Override
+        public Future<Void> downgrade() {
+            throw new UnsupportedOperationException("downgrade");
         }
 
         @Override
