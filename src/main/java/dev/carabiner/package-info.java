@@ -3,7 +3,7 @@
  * it returns.
  *
  * <p>May use {@code entities.messaging}, {@code mapping}, {@code entities.typed}, {@code cluster},
- * {@code values}, {@code config}, {@code ring}, {@code hazelcast}, {@code ports}, {@code gateway},
+ * {@code values}, {@code config}, {@code settings}, {@code ring}, {@code hazelcast}, {@code ports}, {@code gateway},
  * {@code gateway.http}, {@code gateway.server}, {@code holder}, {@code holder.recipes},
  * {@code observe}, {@code keyed}, {@code member}, {@code vertx} and {@code protocol}.
  *

@@ -205,12 +205,13 @@ final class ArchitectureTest {
     /**
      * Divides the root package: its interfaces and values, which all packages may use, and each entry
      * class. The client uses {@code EntityType}, and is used by what {@code Carabiner} starts.
+     * Joins {@code config} with {@code settings}, because its factories create their own subclass there.
      */
     private static SliceAssignment packagesAndEntries() {
         return new SliceAssignment() {
             @Override
             public SliceIdentifier getIdentifierOf(JavaClass type) {
-                String home = type.getPackageName();
+                String home = type.getPackageName().replace(".internal.settings", ".config");
                 return SliceIdentifier.of(
                         home.equals(ROOT) && isEntry(type) ? type.getName().replaceFirst("\\$.*", "") : home);
             }

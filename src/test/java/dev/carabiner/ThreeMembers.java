@@ -5,7 +5,7 @@ import dev.carabiner.build.StartTimeout;
 import dev.carabiner.cluster.ClusterSettings;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.cluster.TestDirectories;
-import dev.carabiner.config.CarabinerOptions;
+import dev.carabiner.internal.settings.ParsedOptions;
 import io.vertx.core.Future;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.internal.VertxInternal;
@@ -27,7 +27,7 @@ import java.util.concurrent.TimeoutException;
  */
 public final class ThreeMembers implements AutoCloseable {
     private final List<Carabiner> members = new CopyOnWriteArrayList<>();
-    private final List<CarabinerOptions> options = new ArrayList<>();
+    private final List<ParsedOptions> options = new ArrayList<>();
     private final ClusterSettings settings;
 
     private ThreeMembers(ClusterSettings settings) {
@@ -79,7 +79,7 @@ public final class ThreeMembers implements AutoCloseable {
 
     private Future<Carabiner> join(int index) {
         String name = settings.common().getOrDefault("name", "member-" + (index + 1));
-        CarabinerOptions own = settings.nextMember(Map.of("name", name));
+        ParsedOptions own = settings.nextMember(Map.of("name", name));
         options.add(own);
         return Carabiner.join(new VertxOptions(), own);
     }

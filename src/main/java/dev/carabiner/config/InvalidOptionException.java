@@ -12,7 +12,8 @@ public final class InvalidOptionException extends IllegalArgumentException {
         super(message);
     }
 
-    InvalidOptionException(String message, Throwable cause) {
+    /** Creates one with this message and cause. */
+    public InvalidOptionException(String message, Throwable cause) {
         super(message, cause);
     }
 }

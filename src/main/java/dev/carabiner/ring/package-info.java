@@ -4,8 +4,7 @@
  * <p>May use the JDK and hash4j. No Vert.x, clock, thread, log or randomness: the same members give
  * the same ring on every machine.
  *
- * <p>Entry class: {@link HashRing}. {@link WhatIf} shows what a change would move. Applications may
- * use both without a cluster.
+ * <p>Entry class: {@link HashRing}. Applications may use it without a cluster.
  *
  * <p>The circle is the 2<sup>64</sup> unsigned values of a hash. Each member has points on it. A
  * key belongs to the member of the first point that is strictly greater than the key's hash. Beyond

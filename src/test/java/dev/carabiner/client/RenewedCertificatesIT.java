@@ -2,8 +2,8 @@ package dev.carabiner.client;
 
 import dev.carabiner.TestAuthority;
 import dev.carabiner.cluster.TestCluster;
-import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.remote.RemoteSettings;
+import dev.carabiner.internal.settings.ParsedOptions;
 import dev.carabiner.spring.CarabinerAutoConfiguration;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -78,9 +78,8 @@ final class RenewedCertificatesIT {
                         ca.toString(),
                         "CARABINER_REMOTE_CERT",
                         own.toString());
-                yield BlockingClient.connect(RemoteSettings.read(CarabinerOptions.load(variables, Map.of())
-                                .remote()
-                                .orElseThrow())
+                yield BlockingClient.connect(RemoteSettings.read(
+                                ParsedOptions.load(variables, Map.of()).remote().orElseThrow())
                         .client());
             }
             default -> {

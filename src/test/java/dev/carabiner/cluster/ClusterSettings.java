@@ -1,6 +1,6 @@
 package dev.carabiner.cluster;
 
-import dev.carabiner.config.CarabinerOptions;
+import dev.carabiner.internal.settings.ParsedOptions;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
@@ -45,7 +45,7 @@ public final class ClusterSettings {
     }
 
     /** Returns the options of one more member. It has a new directory, unless another member is the only voter. */
-    public CarabinerOptions nextMember(Map<String, String> overriding) {
+    public ParsedOptions nextMember(Map<String, String> overriding) {
         Map<String, String> all = new HashMap<>(common);
         all.putIfAbsent(
                 "cluster.port", Integer.toString(TestCluster.freePorts(1).remove()));
@@ -55,6 +55,6 @@ public final class ClusterSettings {
         if (!all.containsKey("remote.members") && (isListed || !hasOneVoter())) {
             all.computeIfAbsent("data.dir", none -> TestDirectories.create());
         }
-        return CarabinerOptions.defaults().with(all);
+        return ParsedOptions.defaults().with(all);
     }
 }

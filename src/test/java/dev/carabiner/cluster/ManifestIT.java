@@ -6,7 +6,7 @@ import dev.carabiner.ChildProcess;
 import dev.carabiner.Platform;
 import dev.carabiner.TestJvm;
 import dev.carabiner.build.Programs;
-import dev.carabiner.config.Manifest;
+import dev.carabiner.internal.settings.Manifest;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.shareddata.Counter;

@@ -13,11 +13,11 @@ import com.hazelcast.config.JavaSerializationFilterConfig;
 import com.hazelcast.config.JoinConfig;
 import com.hazelcast.instance.ProtocolType;
 import dev.carabiner.cluster.TestCluster.Node;
-import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.hazelcast.ClusterMember;
 import dev.carabiner.internal.ports.RaftStatus;
 import dev.carabiner.internal.ports.Register;
 import dev.carabiner.internal.ports.StopReason;
+import dev.carabiner.internal.settings.ParsedOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -276,7 +276,7 @@ class RaftClusterIT {
         Node killed = cluster.node(1);
         cluster.kill(killed);
 
-        CarabinerOptions.Cluster former = killed.member().options().cluster();
+        ParsedOptions.Cluster former = killed.member().options().cluster();
         Node restarted = cluster.join(Map.of(
                 "cluster.port",
                 Integer.toString(former.port().number()),

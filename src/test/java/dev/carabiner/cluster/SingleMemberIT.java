@@ -4,10 +4,10 @@ import static dev.carabiner.cluster.TestCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.hazelcast.ClusterMember;
 import dev.carabiner.internal.ports.RaftStatus;
 import dev.carabiner.internal.ports.Register;
+import dev.carabiner.internal.settings.ParsedOptions;
 import dev.carabiner.internal.vertx.ContextTimers;
 import dev.carabiner.internal.vertx.Contexts;
 import io.vertx.core.Context;
@@ -237,7 +237,7 @@ class SingleMemberIT {
     @Test
     void join_onANamedPortThatIsTaken_failsAndNamesThePort() throws IOException {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            CarabinerOptions options = cluster.options(Map.of("cluster.port", Integer.toString(taken.getLocalPort())));
+            ParsedOptions options = cluster.options(Map.of("cluster.port", Integer.toString(taken.getLocalPort())));
             Future<Vertx> starting = Vertx.builder()
                     .withClusterManager(new CarabinerClusterManager(options))
                     .buildClustered();
@@ -250,7 +250,7 @@ class SingleMemberIT {
 
     @Test
     void join_withDefaultPorts_stepsOverTakenOnesAndFindsTheFirst() {
-        CarabinerOptions options = CarabinerOptions.defaults().with("cluster.name", "test-" + UUID.randomUUID());
+        ParsedOptions options = ParsedOptions.defaults().with("cluster.name", "test-" + UUID.randomUUID());
         CarabinerClusterManager first = new CarabinerClusterManager(
                 options.with(Map.of("data.dir", TestDirectories.create(), "cluster.raft", "1")));
         CarabinerClusterManager second = new CarabinerClusterManager(options.with("cluster.vote", "false"));

@@ -2,9 +2,9 @@ package dev.carabiner.cluster;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.carabiner.build.StartTimeout;
-import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.hazelcast.ClusterMember;
 import dev.carabiner.internal.ports.RaftStatus;
+import dev.carabiner.internal.settings.ParsedOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -126,7 +126,7 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /** Options of one more member of this cluster, on a port of its own. */
-    public CarabinerOptions options(Map<String, String> overriding) {
+    public ParsedOptions options(Map<String, String> overriding) {
         if (settings.hasOneVoter()) {
             return settings.nextMember(overriding);
         }

@@ -3,8 +3,8 @@ package dev.carabiner.site;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.ErrorCode;
-import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.base.text.UpgradeStep;
+import dev.carabiner.internal.settings.ParsedOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,14 +42,14 @@ class PagesTest {
      */
     @Test
     void firstPrograms_formSeparateClusters() {
-        CarabinerOptions application = optionsOfCommand("drop-in", " Application");
-        CarabinerOptions server = optionsOfCommand("getting-started", " node --raft 3");
+        ParsedOptions application = optionsOfCommand("drop-in", " Application");
+        ParsedOptions server = optionsOfCommand("getting-started", " node --raft 3");
 
         assertThat(application.cluster().name()).isNotEqualTo(server.cluster().name());
     }
 
     /** The settings that the variables in front of a command give to its member. */
-    private static CarabinerOptions optionsOfCommand(String page, String ending) {
+    private static ParsedOptions optionsOfCommand(String page, String ending) {
         List<String> commands = Page.named(page).blocks("sh").stream()
                 .flatMap(String::lines)
                 .filter(line -> line.endsWith(ending))
@@ -59,7 +59,7 @@ class PagesTest {
                 .matcher(commands.get(0))
                 .results()
                 .collect(Collectors.toMap(found -> found.group(1), found -> found.group(2)));
-        return CarabinerOptions.load(environment, Map.of());
+        return ParsedOptions.load(environment, Map.of());
     }
 
     @Test

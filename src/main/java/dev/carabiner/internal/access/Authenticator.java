@@ -2,7 +2,7 @@ package dev.carabiner.internal.access;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
-import dev.carabiner.config.AuthOptions;
+import dev.carabiner.internal.settings.AuthOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Instant;

@@ -3,8 +3,8 @@ package dev.carabiner.internal.access;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.Identity;
 import dev.carabiner.OperationFailure;
-import dev.carabiner.config.AuthOptions;
 import dev.carabiner.internal.lock.rules.Principal;
+import dev.carabiner.internal.settings.AuthOptions;
 import java.time.Instant;
 import java.util.Optional;
 

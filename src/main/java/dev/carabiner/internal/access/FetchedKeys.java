@@ -1,6 +1,6 @@
 package dev.carabiner.internal.access;
 
-import dev.carabiner.config.AuthOptions.Jwt;
+import dev.carabiner.internal.settings.AuthOptions.Jwt;
 import dev.carabiner.internal.vertx.CallerPromise;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

@@ -1,7 +1,7 @@
 package dev.carabiner.internal.access;
 
 import dev.carabiner.OperationFailure;
-import dev.carabiner.config.AuthOptions.Jwt;
+import dev.carabiner.internal.settings.AuthOptions.Jwt;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.lang.System.Logger;

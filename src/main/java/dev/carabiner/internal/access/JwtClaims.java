@@ -1,8 +1,8 @@
 package dev.carabiner.internal.access;
 
 import dev.carabiner.OperationFailure;
-import dev.carabiner.config.AuthOptions.Jwt;
 import dev.carabiner.internal.protocol.BadRequests;
+import dev.carabiner.internal.settings.AuthOptions.Jwt;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;

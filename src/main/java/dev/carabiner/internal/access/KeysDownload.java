@@ -1,8 +1,8 @@
 package dev.carabiner.internal.access;
 
-import dev.carabiner.config.AuthOptions.Jwt;
 import dev.carabiner.internal.base.text.FileText;
 import dev.carabiner.internal.base.text.PemBlock;
+import dev.carabiner.internal.settings.AuthOptions.Jwt;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

@@ -1,7 +1,7 @@
 /**
  * Authenticates callers and decides what they may do.
  *
- * <p>May use {@code dev.carabiner}, {@code values}, {@code config}, {@code lock.rules},
+ * <p>May use {@code dev.carabiner}, {@code values}, {@code settings}, {@code lock.rules},
  * {@code vertx}, {@code protocol}, {@code base.text} and Vert.x. The gateways use
  * {@link Authenticator} to turn a credential into a {@link Caller}. The table of operations uses
  * {@link Access} to check whether a caller may carry out an operation, so no gateway can forget the

@@ -1,11 +1,11 @@
 package dev.carabiner.internal.cli;
 
-import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.config.InvalidOptionException;
-import dev.carabiner.config.JoinAddress;
 import dev.carabiner.internal.base.text.UpgradeStep;
 import dev.carabiner.internal.consensus.host.DataDirectory;
 import dev.carabiner.internal.consensus.storage.JournalHead;
+import dev.carabiner.internal.settings.JoinAddress;
+import dev.carabiner.internal.settings.ParsedOptions;
 import java.io.Closeable;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -33,13 +33,13 @@ final class DefaultDirectory implements AutoCloseable {
     static final String TO_FORGET =
             "; to forget all leases and counters instead, stop the nodes and delete that folder";
 
-    private final CarabinerOptions options;
+    private final ParsedOptions options;
     private final Map<String, String> environment;
 
     /** Held for the life of the process, also while its member restarts and so frees the folder. */
     private Optional<Closeable> claim = Optional.empty();
 
-    DefaultDirectory(CarabinerOptions options, Map<String, String> environment) {
+    DefaultDirectory(ParsedOptions options, Map<String, String> environment) {
         this.options = options;
         this.environment = environment;
     }
@@ -50,8 +50,8 @@ final class DefaultDirectory implements AutoCloseable {
      * @throws InvalidOptionException if the node needs a directory and can have no default, or would leave
      *     its state behind
      */
-    CarabinerOptions complete() {
-        CarabinerOptions.Cluster cluster = options.cluster();
+    ParsedOptions complete() {
+        ParsedOptions.Cluster cluster = options.cluster();
         boolean local = cluster.isLoopback() && options.http().isLoopback();
         if (!cluster.vote() || options.remote().isPresent()) {
             return options;
@@ -111,8 +111,8 @@ final class DefaultDirectory implements AutoCloseable {
     }
 
     /** The mesh takes its port only later, so each port that it may take counts. */
-    private static boolean mayBeVoter(CarabinerOptions.Cluster cluster) {
-        int defaultPort = CarabinerOptions.defaults().cluster().meshPort().number();
+    private static boolean mayBeVoter(ParsedOptions.Cluster cluster) {
+        int defaultPort = ParsedOptions.defaults().cluster().meshPort().number();
         return cluster.join().size() < cluster.voters()
                 || cluster.join().stream()
                         .anyMatch(
@@ -158,7 +158,7 @@ final class DefaultDirectory implements AutoCloseable {
         }
     }
 
-    private CarabinerOptions take(Path folders) throws IOException {
+    private ParsedOptions take(Path folders) throws IOException {
         OptionalInt named = folderWithOwnName(folders);
         IntStream candidates = named.isPresent()
                 ? named.stream()

@@ -1,12 +1,12 @@
 package dev.carabiner.internal.cli;
 
-import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.config.InvalidOptionException;
-import dev.carabiner.config.TlsFiles;
 import dev.carabiner.internal.cli.log.ProcessLog;
 import dev.carabiner.internal.cli.terminal.ExitStatus;
 import dev.carabiner.internal.cli.terminal.Terminal;
 import dev.carabiner.internal.gateway.StrictJson;
+import dev.carabiner.internal.settings.ParsedOptions;
+import dev.carabiner.internal.settings.TlsFiles;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.security.cert.CertificateNotYetValidException;
@@ -138,9 +138,9 @@ final class NodeCommand implements Callable<Integer> {
         // Vert.x parses the messages of the event bus, and takes its limits from nowhere else.
         System.getProperties().putIfAbsent("vertx.jackson.defaultMaxTokenCount", "" + StrictJson.MAX_TOKENS);
         System.getProperties().putIfAbsent("vertx.jackson.defaultReadMaxDocumentLength", "" + (2 << 20));
-        CarabinerOptions options;
+        ParsedOptions options;
         try {
-            options = CarabinerOptions.load(terminal.environment(), flags());
+            options = ParsedOptions.load(terminal.environment(), flags());
         } catch (InvalidOptionException mistake) {
             terminal.complain(mistake);
             return ExitStatus.USAGE;
@@ -151,7 +151,7 @@ final class NodeCommand implements Callable<Integer> {
         }
         ProcessLog.configure(options.log());
         try (DefaultDirectory directory = new DefaultDirectory(options, terminal.environment())) {
-            CarabinerOptions complete = directory.complete();
+            ParsedOptions complete = directory.complete();
             complete.name().ifPresent(ProcessLog::member);
             // Among nodes, an early expulsion harms no shared map or verticle of an application.
             return run(complete.isSet("cluster.expelAfter") ? complete : complete.with("cluster.expelAfter", "5s"));
@@ -189,7 +189,7 @@ final class NodeCommand implements Callable<Integer> {
         return flags;
     }
 
-    private int run(CarabinerOptions options) throws InterruptedException {
+    private int run(ParsedOptions options) throws InterruptedException {
         for (Optional<TlsFiles> files :
                 List.of(options.cluster().tls(), options.http().tls())) {
             if (files.isPresent()) {

@@ -2,11 +2,11 @@ package dev.carabiner.internal.cli;
 
 import dev.carabiner.Carabiner;
 import dev.carabiner.Stopped;
-import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.config.InvalidOptionException;
 import dev.carabiner.internal.cli.log.ProcessLog;
 import dev.carabiner.internal.cli.terminal.ExitStatus;
 import dev.carabiner.internal.cli.terminal.Terminal;
+import dev.carabiner.internal.settings.ParsedOptions;
 import io.vertx.core.Future;
 import io.vertx.core.VertxOptions;
 import java.lang.System.Logger.Level;
@@ -40,11 +40,11 @@ final class RestartingMember {
             LongStream.of(1, 1, 2, 5, 10).mapToObj(Duration::ofSeconds).toList();
 
     private final Terminal terminal;
-    private final CarabinerOptions options;
+    private final ParsedOptions options;
     private volatile boolean signalled;
     private volatile Future<Carabiner> current = Future.failedFuture("not opened");
 
-    RestartingMember(Terminal terminal, CarabinerOptions options) {
+    RestartingMember(Terminal terminal, ParsedOptions options) {
         this.terminal = terminal;
         this.options = options;
     }
@@ -53,7 +53,7 @@ final class RestartingMember {
     int run() throws InterruptedException {
         OrderlyStop stop = OrderlyStop.arm(terminal, this::close, () -> ExitStatus.OK);
         try {
-            Optional<CarabinerOptions> next = runIncarnation(options);
+            Optional<ParsedOptions> next = runIncarnation(options);
             while (next.isPresent()) {
                 next = restart(next.get());
             }
@@ -82,7 +82,7 @@ final class RestartingMember {
      * times: the member was in the cluster with these settings before, so the obstacle is likely to
      * pass, and there may be no supervisor to start a new process.
      */
-    private Optional<CarabinerOptions> restart(CarabinerOptions settings)
+    private Optional<ParsedOptions> restart(ParsedOptions settings)
             throws InterruptedException, ExecutionException, EndedException {
         for (int attempt = 1; ; attempt++) {
             TimeUnit.MILLISECONDS.sleep(PAUSES.get(attempt - 1).toMillis());
@@ -105,7 +105,7 @@ final class RestartingMember {
      * Runs one incarnation, from opening to close. Returns the settings for the next, if there is
      * to be one.
      */
-    private Optional<CarabinerOptions> runIncarnation(CarabinerOptions settings)
+    private Optional<ParsedOptions> runIncarnation(ParsedOptions settings)
             throws InterruptedException, ExecutionException, EndedException {
         current = Carabiner.open(new VertxOptions(), settings);
         Carabiner member = await(current, () -> "opening the cluster port and looking for other members");
@@ -137,7 +137,7 @@ final class RestartingMember {
         }
         Stopped why = end.get();
         if (why.mayJoinAnew()) {
-            CarabinerOptions next = anew(ready, why);
+            ParsedOptions next = anew(ready, why);
             closeWithinBound(ready);
             return Optional.of(next);
         }
@@ -150,7 +150,7 @@ final class RestartingMember {
         return end.isDone() && end.join().mayJoinAnew();
     }
 
-    private CarabinerOptions anew(Carabiner member, Stopped why) {
+    private ParsedOptions anew(Carabiner member, Stopped why) {
         terminal.complain("restarting: " + why);
         // Asks for the name and the ports of the first incarnation, because clients and members
         // know the member by them.

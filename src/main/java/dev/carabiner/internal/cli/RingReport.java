@@ -4,7 +4,6 @@ import dev.carabiner.ring.HashRing;
 import dev.carabiner.ring.RingBalance;
 import dev.carabiner.ring.RingHash;
 import dev.carabiner.ring.RingMember;
-import dev.carabiner.ring.WhatIf;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;

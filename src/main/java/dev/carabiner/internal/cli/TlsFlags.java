@@ -1,11 +1,11 @@
 package dev.carabiner.internal.cli;
 
 import dev.carabiner.client.ClientOptions;
-import dev.carabiner.config.PemFile;
-import dev.carabiner.config.TlsFiles;
-import dev.carabiner.config.TlsIdentity;
 import dev.carabiner.internal.base.text.PlatformText;
 import dev.carabiner.internal.base.text.ShellWords;
+import dev.carabiner.internal.settings.PemFile;
+import dev.carabiner.internal.settings.TlsFiles;
+import dev.carabiner.internal.settings.TlsIdentity;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;

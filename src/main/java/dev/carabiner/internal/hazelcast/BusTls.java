@@ -1,14 +1,14 @@
 package dev.carabiner.internal.hazelcast;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.config.InvalidOptionException;
-import dev.carabiner.config.JoinAddress;
-import dev.carabiner.config.PemFile;
-import dev.carabiner.config.TlsFiles;
-import dev.carabiner.config.TlsIdentity;
 import dev.carabiner.internal.mesh.Mesh;
 import dev.carabiner.internal.mesh.MeshSettings;
+import dev.carabiner.internal.settings.JoinAddress;
+import dev.carabiner.internal.settings.ParsedOptions;
+import dev.carabiner.internal.settings.PemFile;
+import dev.carabiner.internal.settings.TlsFiles;
+import dev.carabiner.internal.settings.TlsIdentity;
 import dev.carabiner.internal.tls.CertificateWatch;
 import dev.carabiner.internal.tls.PeerCertificates;
 import dev.carabiner.internal.vertx.Contexts;
@@ -43,7 +43,7 @@ final class BusTls {
     private static final long HANDSHAKE_TIMEOUT_SECONDS = 5;
     private static final Duration CERTIFICATE_CHECK_INTERVAL = Duration.ofSeconds(5);
 
-    private final CarabinerOptions.Cluster cluster;
+    private final ParsedOptions.Cluster cluster;
     private final Optional<Own> own;
 
     /**
@@ -59,7 +59,7 @@ final class BusTls {
         }
     }
 
-    private BusTls(CarabinerOptions.Cluster cluster, Optional<Own> own) {
+    private BusTls(ParsedOptions.Cluster cluster, Optional<Own> own) {
         this.cluster = cluster;
         this.own = own;
     }
@@ -70,7 +70,7 @@ final class BusTls {
      * @throws InvalidOptionException if the files are unusable, or other members could not accept
      *     this member with them
      */
-    static BusTls read(CarabinerOptions.Cluster cluster) {
+    static BusTls read(ParsedOptions.Cluster cluster) {
         return new BusTls(cluster, cluster.tls().map(files -> Own.of(files, files.read())));
     }
 

@@ -1,12 +1,12 @@
 package dev.carabiner.internal.hazelcast;
 
-import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.consensus.host.MemberRegisters;
 import dev.carabiner.internal.consensus.host.VertxRegisters;
 import dev.carabiner.internal.mesh.Mesh;
 import dev.carabiner.internal.ports.LockProvider;
 import dev.carabiner.internal.ports.RaftStatus;
 import dev.carabiner.internal.ports.StopReason;
+import dev.carabiner.internal.settings.ParsedOptions;
 import dev.carabiner.internal.vertx.Contexts;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -49,7 +49,7 @@ public final class ClusterMember {
     }
 
     /** Throws an {@link IllegalStateException} if a process with these settings is no member of the lock service. */
-    public static void requireMember(CarabinerOptions options) {
+    public static void requireMember(ParsedOptions options) {
         options.remote().ifPresent(remote -> {
             throw new IllegalStateException("remote.members: " + String.join(",", remote.members())
                     + " (expected: not set, because only a member has the ring, the registers and gateways; the"
@@ -66,7 +66,7 @@ public final class ClusterMember {
         ((HazelcastCluster) manager).ownVertx();
     }
 
-    public CarabinerOptions options() {
+    public ParsedOptions options() {
         return manager.options();
     }
 

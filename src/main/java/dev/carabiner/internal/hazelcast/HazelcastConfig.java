@@ -10,7 +10,7 @@ import com.hazelcast.config.NetworkConfig;
 import com.hazelcast.config.ServerSocketEndpointConfig;
 import com.hazelcast.config.TcpIpConfig;
 import com.hazelcast.instance.ProtocolType;
-import dev.carabiner.config.CarabinerOptions;
+import dev.carabiner.internal.settings.ParsedOptions;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -31,7 +31,7 @@ final class HazelcastConfig {
     private HazelcastConfig() {}
 
     /** Creates the configuration of a member that is no application's. */
-    static Config of(CarabinerOptions options, TcpIpConfig discovery) {
+    static Config of(ParsedOptions options, TcpIpConfig discovery) {
         return of(options, discovery, new OwnClasses());
     }
 
@@ -40,12 +40,12 @@ final class HazelcastConfig {
      *
      * @param discovery knows where other members are
      */
-    static Config of(CarabinerOptions options, TcpIpConfig discovery, OwnClasses own) {
+    static Config of(ParsedOptions options, TcpIpConfig discovery, OwnClasses own) {
         return withoutNetwork(options, own).setAdvancedNetworkConfig(network(options.cluster(), discovery));
     }
 
     /** The caller must set the network: Hazelcast's default has multicast. */
-    static Config withoutNetwork(CarabinerOptions options, OwnClasses own) {
+    static Config withoutNetwork(ParsedOptions options, OwnClasses own) {
         Config config = new Config();
         config.setClusterName(options.cluster().name());
         ReadableClasses.restrict(config, options.serializable(), own);
@@ -64,8 +64,8 @@ final class HazelcastConfig {
      * @param discovery knows where other members are; empty if Hazelcast finds them as the
      *     application has configured it
      */
-    static Config complete(Config own, CarabinerOptions options, Optional<TcpIpConfig> discovery) {
-        CarabinerOptions.Cluster cluster = options.cluster();
+    static Config complete(Config own, ParsedOptions options, Optional<TcpIpConfig> discovery) {
+        ParsedOptions.Cluster cluster = options.cluster();
         if (options.isSet("cluster.name")) {
             own.setClusterName(cluster.name());
         }
@@ -84,7 +84,7 @@ final class HazelcastConfig {
     }
 
     /** Makes Hazelcast find these members, and listen on {@code cluster.host} as the mesh does. */
-    static void discover(Config own, CarabinerOptions.Cluster cluster, TcpIpConfig discovery) {
+    static void discover(Config own, ParsedOptions.Cluster cluster, TcpIpConfig discovery) {
         Endpoint endpoint = Endpoint.of(own);
         if (!endpoint.address().isEnabled()) {
             endpoint.address().setEnabled(true).setImplementation(OneAddress.resolve(cluster.host()));
@@ -92,7 +92,7 @@ final class HazelcastConfig {
         endpoint.join().accept(join(discovery));
     }
 
-    private static void addProperties(Config own, CarabinerOptions options) {
+    private static void addProperties(Config own, ParsedOptions options) {
         Config ours = new Config();
         membership(ours, options.expelAfter());
         quiet(ours);
@@ -141,7 +141,7 @@ final class HazelcastConfig {
     // With the advanced form a port serves exactly one protocol. The plain form also serves the
     // client protocol, through which any client that connects can read memory of the member and run
     // code in it.
-    static AdvancedNetworkConfig network(CarabinerOptions.Cluster cluster, TcpIpConfig discovery) {
+    static AdvancedNetworkConfig network(ParsedOptions.Cluster cluster, TcpIpConfig discovery) {
         ServerSocketEndpointConfig endpoint = new ServerSocketEndpointConfig()
                 .setPort(cluster.port().number())
                 .setPortAutoIncrement(!cluster.port().named())

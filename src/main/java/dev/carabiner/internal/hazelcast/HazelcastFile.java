@@ -2,8 +2,8 @@ package dev.carabiner.internal.hazelcast;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.config.XmlConfigBuilder;
-import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.config.InvalidOptionException;
+import dev.carabiner.internal.settings.ParsedOptions;
 import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
 import java.io.IOException;
 import java.io.InputStream;
@@ -145,7 +145,7 @@ record HazelcastFile(URL url, Config config) {
      * Returns the settings with the number of CP members that the file names as
      * {@code cluster.raft}, unless they have their own.
      */
-    CarabinerOptions completed(CarabinerOptions options) {
+    ParsedOptions completed(ParsedOptions options) {
         int members = config.getCPSubsystemConfig().getCPMemberCount();
         if (members == 0 || options.isSet("cluster.raft")) {
             return options;

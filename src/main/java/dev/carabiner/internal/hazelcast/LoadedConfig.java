@@ -5,7 +5,7 @@ import com.hazelcast.config.ConfigAccessor;
 import com.hazelcast.config.JoinConfig;
 import com.hazelcast.config.NetworkConfig;
 import com.hazelcast.config.TcpIpConfig;
-import dev.carabiner.config.CarabinerOptions;
+import dev.carabiner.internal.settings.ParsedOptions;
 import java.util.Optional;
 
 /**
@@ -21,7 +21,7 @@ final class LoadedConfig {
 
     private LoadedConfig() {}
 
-    static Config of(CarabinerOptions options, OwnClasses own) {
+    static Config of(ParsedOptions options, OwnClasses own) {
         return marked(HazelcastConfig.withoutNetwork(options, own).setNetworkConfig(network(options)));
     }
 
@@ -30,7 +30,7 @@ final class LoadedConfig {
      *
      * @param options completed by that file
      */
-    static Config of(HazelcastFile file, CarabinerOptions options) {
+    static Config of(HazelcastFile file, ParsedOptions options) {
         boolean meshDiscovers = options.isSet("cluster.join");
         boolean namesVoters = file.config().getCPSubsystemConfig().getCPMemberCount() != 0;
         Config config = HazelcastConfig.complete(
@@ -46,7 +46,7 @@ final class LoadedConfig {
         return config.setProperty(MARK, "mesh");
     }
 
-    private static NetworkConfig network(CarabinerOptions options) {
+    private static NetworkConfig network(ParsedOptions options) {
         Config config = new Config();
         config.getNetworkConfig().setPort(options.cluster().port().number());
         return HazelcastConfig.complete(config, options, Optional.of(new TcpIpConfig()))
@@ -72,7 +72,7 @@ final class LoadedConfig {
     }
 
     /** Makes a configuration that was passed back find the members of the mesh. */
-    static void discover(Config config, CarabinerOptions options, TcpIpConfig discovery) {
+    static void discover(Config config, ParsedOptions options, TcpIpConfig discovery) {
         boolean unchanged = !config.getAdvancedNetworkConfig().isEnabled()
                 && config.getNetworkConfig().equals(network(options));
         if (unchanged) {

@@ -1,9 +1,9 @@
 package dev.carabiner.internal.hazelcast;
 
-import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.config.InvalidOptionException;
-import dev.carabiner.config.RemoteOptions;
 import dev.carabiner.internal.base.text.UpgradeStep;
+import dev.carabiner.internal.settings.ParsedOptions;
+import dev.carabiner.internal.settings.RemoteOptions;
 import java.util.Optional;
 
 /**
@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param embedded whether this is a node or a member from {@code Carabiner.join}, and not an
  *     application that only has the cluster manager
  */
-record LockPlace(CarabinerOptions options, boolean meshDiscovers, boolean embedded) {
+record LockPlace(ParsedOptions options, boolean meshDiscovers, boolean embedded) {
     /** @throws InvalidOptionException if the process must not start */
     void require() {
         Optional<String> refusal = options.remote().isPresent()
@@ -79,7 +79,7 @@ record LockPlace(CarabinerOptions options, boolean meshDiscovers, boolean embedd
                 + UpgradeStep.DISCOVERY;
     }
 
-    private CarabinerOptions.Cluster cluster() {
+    private ParsedOptions.Cluster cluster() {
         return options.cluster();
     }
 

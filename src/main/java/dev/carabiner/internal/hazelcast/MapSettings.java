@@ -4,8 +4,8 @@ import com.hazelcast.cluster.Member;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.MapConfig;
 import com.hazelcast.core.HazelcastInstance;
-import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.base.text.UpgradeStep;
+import dev.carabiner.internal.settings.ParsedOptions;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -46,7 +46,7 @@ final class MapSettings {
     }
 
     /** @param foundSettings whether a connected member has sent {@link #NOTICE} */
-    static void publish(Config config, CarabinerOptions options, boolean node, boolean foundSettings) {
+    static void publish(Config config, ParsedOptions options, boolean node, boolean foundSettings) {
         String maps = configuredIn(config);
         config.getMemberAttributeConfig().setAttribute(MAPS, maps);
         if (node && foundSettings && !options.cluster().vote()) {

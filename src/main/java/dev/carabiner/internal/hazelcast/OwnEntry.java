@@ -1,9 +1,9 @@
 package dev.carabiner.internal.hazelcast;
 
-import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.config.InvalidOptionException;
 import dev.carabiner.internal.base.text.UpgradeStep;
 import dev.carabiner.internal.mesh.Mesh;
+import dev.carabiner.internal.settings.ParsedOptions;
 import dev.carabiner.internal.vertx.CallerPromise;
 import dev.carabiner.internal.vertx.ContextTimers;
 import dev.carabiner.internal.vertx.Polls;
@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  *
  * @param options as they were given
  */
-record OwnEntry(CarabinerOptions options, Mesh mesh, String memberId) {
+record OwnEntry(ParsedOptions options, Mesh mesh, String memberId) {
     /** The name of a new pod can take seconds to resolve, and a busy member as long to greet itself. */
     private static final Duration OWN_DIAL_TIMEOUT = Duration.ofSeconds(15);
 

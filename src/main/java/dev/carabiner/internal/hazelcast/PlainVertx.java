@@ -1,8 +1,8 @@
 package dev.carabiner.internal.hazelcast;
 
 import com.hazelcast.config.TcpIpConfig;
-import dev.carabiner.config.CarabinerOptions;
-import dev.carabiner.config.JoinAddress;
+import dev.carabiner.internal.settings.JoinAddress;
+import dev.carabiner.internal.settings.ParsedOptions;
 import io.vertx.core.spi.cluster.ClusterManager;
 import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
 
@@ -17,8 +17,8 @@ public final class PlainVertx {
      * Creates a manager with the network and failure detection of these options. It has no mesh, so
      * Hazelcast listens at the port of that.
      */
-    public static ClusterManager clusterManager(CarabinerOptions options) {
-        CarabinerOptions plain = options.with(
+    public static ClusterManager clusterManager(ParsedOptions options) {
+        ParsedOptions plain = options.with(
                 "cluster.port", Integer.toString(options.cluster().meshPort().number()));
         TcpIpConfig members = new TcpIpConfig()
                 .setEnabled(true)

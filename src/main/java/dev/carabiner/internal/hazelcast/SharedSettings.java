@@ -2,8 +2,8 @@ package dev.carabiner.internal.hazelcast;
 
 import com.hazelcast.cluster.Member;
 import com.hazelcast.config.Config;
-import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.base.text.UpgradeStep;
+import dev.carabiner.internal.settings.ParsedOptions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +34,7 @@ final class SharedSettings {
         this.values = values;
     }
 
-    static SharedSettings of(CarabinerOptions options, BusTls bus) {
+    static SharedSettings of(ParsedOptions options, BusTls bus) {
         return new SharedSettings(new TreeMap<>(Map.of(
                 "cluster.raft",
                         options.remote()

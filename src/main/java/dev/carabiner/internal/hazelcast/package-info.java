@@ -2,7 +2,7 @@
  * Connects Vert.x with Hazelcast, which clusters the nodes and carries the event bus of the
  * application. No other package uses Hazelcast.
  *
- * <p>May use {@code config}, {@code base.log}, {@code base.text}, {@code ports}, {@code client},
+ * <p>May use {@code config}, {@code settings}, {@code base.log}, {@code base.text}, {@code ports}, {@code client},
  * {@code remote}, {@code protocol},
  * {@code consensus.host}, {@code vertx}, {@code mesh}, {@code tls}, Vert.x and Hazelcast.
  *

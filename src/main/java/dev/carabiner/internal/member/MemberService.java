@@ -2,7 +2,6 @@ package dev.carabiner.internal.member;
 
 import dev.carabiner.Member;
 import dev.carabiner.MemberState;
-import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.access.Caller;
 import dev.carabiner.internal.access.Subject;
 import dev.carabiner.internal.base.binary.Format;
@@ -31,6 +30,7 @@ import dev.carabiner.internal.ports.SharedRing;
 import dev.carabiner.internal.ports.StopReason;
 import dev.carabiner.internal.protocol.LockBounds;
 import dev.carabiner.internal.protocol.LockFailures;
+import dev.carabiner.internal.settings.ParsedOptions;
 import dev.carabiner.internal.vertx.ContextTimers;
 import dev.carabiner.internal.vertx.Contexts;
 import dev.carabiner.internal.vertx.FilesInUse;
@@ -57,7 +57,7 @@ public final class MemberService {
 
     private final Vertx vertx;
     private final ClusterMember cluster;
-    private final CarabinerOptions options;
+    private final ParsedOptions options;
     private final MemberSettings settings;
     private final LockObserver observer;
     private final EntityObserver entityObserver;

@@ -2,9 +2,9 @@ package dev.carabiner.internal.remote;
 
 import dev.carabiner.client.CarabinerClient;
 import dev.carabiner.client.ClientOptions;
-import dev.carabiner.config.RemoteOptions;
-import dev.carabiner.config.TlsIdentity;
 import dev.carabiner.internal.base.text.CredentialFile;
+import dev.carabiner.internal.settings.RemoteOptions;
+import dev.carabiner.internal.settings.TlsIdentity;
 import dev.carabiner.internal.vertx.ReloadingTlsOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

@@ -2,7 +2,7 @@
  * Serves {@code getLock} and {@code getCounter} through a client, from the cluster that
  * {@code remote.members} names.
  *
- * <p>May use {@code client}, {@code config}, {@code lock.shareddata}, {@code holder},
+ * <p>May use {@code client}, {@code settings}, {@code lock.shareddata}, {@code holder},
  * {@code holder.lease}, {@code protocol}, {@code ports}, {@code values}, {@code base.text},
  * {@code vertx} and Vert.x.
  *

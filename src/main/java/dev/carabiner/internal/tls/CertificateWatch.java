@@ -1,10 +1,10 @@
 package dev.carabiner.internal.tls;
 
-import dev.carabiner.config.PemFile;
-import dev.carabiner.config.TlsFiles;
-import dev.carabiner.config.TlsIdentity;
 import dev.carabiner.internal.base.text.FileText;
 import dev.carabiner.internal.protocol.CertificateDocument;
+import dev.carabiner.internal.settings.PemFile;
+import dev.carabiner.internal.settings.TlsFiles;
+import dev.carabiner.internal.settings.TlsIdentity;
 import dev.carabiner.internal.vertx.FilesInUse;
 import dev.carabiner.internal.vertx.UnusableFiles;
 import io.vertx.core.Future;

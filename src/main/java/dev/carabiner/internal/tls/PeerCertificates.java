@@ -1,6 +1,6 @@
 package dev.carabiner.internal.tls;
 
-import dev.carabiner.config.TlsIdentity;
+import dev.carabiner.internal.settings.TlsIdentity;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

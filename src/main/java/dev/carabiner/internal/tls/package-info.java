@@ -2,7 +2,7 @@
  * Certificates of members and gateways: whether a peer is the member that it says it is, and when
  * to use new ones.
  *
- * <p>May use {@code protocol}, {@code config}, {@code base.text}, {@code vertx} and Vert.x.
+ * <p>May use {@code protocol}, {@code settings}, {@code base.text}, {@code vertx} and Vert.x.
  *
  * <p>Entry classes: {@link PeerCertificates}, {@link CertificateWatch}.
  *

@@ -9,8 +9,8 @@ import dev.carabiner.TestClient;
 import dev.carabiner.ThreeMembers;
 import dev.carabiner.cluster.CarabinerClusterManager;
 import dev.carabiner.cluster.TestCluster;
-import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.hazelcast.ClusterMember;
+import dev.carabiner.internal.settings.ParsedOptions;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
@@ -186,7 +186,7 @@ final class DropInLeaveIT {
 
     @Test
     void manager_withoutArguments_takesTheDefaultsOfTheEnvironment() {
-        CarabinerOptions.Cluster options =
+        ParsedOptions.Cluster options =
                 ClusterMember.of(new CarabinerClusterManager()).options().cluster();
 
         assertThat(options.host()).isEqualTo("127.0.0.1");

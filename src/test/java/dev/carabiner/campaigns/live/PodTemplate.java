@@ -2,7 +2,7 @@ package dev.carabiner.campaigns.live;
 
 import dev.carabiner.ChildProcess;
 import dev.carabiner.TestJvm;
-import dev.carabiner.config.Manifest;
+import dev.carabiner.internal.settings.Manifest;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -8,9 +8,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.TestAuthority;
 import dev.carabiner.cluster.TestCluster;
-import dev.carabiner.config.AuthOptions.Jwt;
-import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.access.FetchedKeys.Times;
+import dev.carabiner.internal.settings.AuthOptions.Jwt;
+import dev.carabiner.internal.settings.ParsedOptions;
 import dev.carabiner.internal.vertx.UnusableFiles;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -234,7 +234,7 @@ class FetchedKeysIT {
     }
 
     private Authenticator open(Times times) throws TimeoutException {
-        Jwt options = CarabinerOptions.defaults().with(settings).auth().jwt().orElseThrow();
+        Jwt options = ParsedOptions.defaults().with(settings).auth().jwt().orElseThrow();
         Promise<Authenticator> opened = Promise.promise();
         deployments.add(vertx.deployVerticle(
                         context -> JwtAuthenticator.open(vertx, options, times).onComplete(opened))

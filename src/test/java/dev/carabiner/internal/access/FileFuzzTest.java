@@ -6,16 +6,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.TestAuthority;
 import dev.carabiner.build.Seeds;
-import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.config.InvalidOptionException;
-import dev.carabiner.config.PemFile;
-import dev.carabiner.config.TlsFiles;
 import dev.carabiner.internal.base.text.ByteSize;
 import dev.carabiner.internal.base.text.DurationText;
 import dev.carabiner.internal.base.text.FileText;
 import dev.carabiner.internal.base.text.PemBlock;
 import dev.carabiner.internal.base.text.Words;
 import dev.carabiner.internal.gateway.Chance;
+import dev.carabiner.internal.settings.ParsedOptions;
+import dev.carabiner.internal.settings.PemFile;
+import dev.carabiner.internal.settings.TlsFiles;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -101,14 +101,14 @@ class FileFuzzTest {
                 "---\ndata:\n  dir: |\n    ~/locks\nhttp.origins:\n- https://a\n---\n");
         fuzz(InvalidOptionException.class, chance -> {
             Path file = Files.write(folder.resolve("settings"), saved(chance, chance.of(files)));
-            var _ = CarabinerOptions.load(Map.of(), Map.of("config", file.toString()));
+            var _ = ParsedOptions.load(Map.of(), Map.of("config", file.toString()));
         });
     }
 
     @Test
     void settingValues_damaged_areReadOrRefused() {
         List<String> keys =
-                CarabinerOptions.guides().stream().map(guide -> guide.key()).toList();
+                ParsedOptions.guides().stream().map(guide -> guide.key()).toList();
         Map<String, String> jwt = Map.of(
                 "auth.mode",
                 "jwt",
@@ -124,7 +124,7 @@ class FileFuzzTest {
             for (int i = chance.below(2); i >= 0; i--) {
                 flags.put(chance.of(keys), damaged(chance, chance.of(VALUES)));
             }
-            var _ = CarabinerOptions.load(Map.of(), flags);
+            var _ = ParsedOptions.load(Map.of(), flags);
         });
     }
 
@@ -175,7 +175,7 @@ class FileFuzzTest {
 
     @Test
     void jwt_damaged_isReadOrRefused() {
-        JwtClaims claims = new JwtClaims(CarabinerOptions.defaults()
+        JwtClaims claims = new JwtClaims(ParsedOptions.defaults()
                 .with(Map.of(
                         "auth.mode",
                         "jwt",

@@ -8,10 +8,10 @@ import dev.carabiner.TestAuthority.Leaf;
 import dev.carabiner.TestAuthority.Wish;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.cluster.TestDirectories;
-import dev.carabiner.config.AuthOptions.Jwt;
-import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.gateway.RawPeer;
 import dev.carabiner.internal.gateway.RawPeer.Response;
+import dev.carabiner.internal.settings.AuthOptions.Jwt;
+import dev.carabiner.internal.settings.ParsedOptions;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.json.JsonArray;
@@ -172,7 +172,7 @@ class IssuersIT {
     private void start(String heading) throws Exception {
         String page = Files.readString(Path.of("src/site/markdown/security.md"));
         String sample = page.split("\n### " + heading + "\n", -1)[1].split("```(yaml)?\n", -1)[1];
-        CarabinerOptions written = CarabinerOptions.load(
+        ParsedOptions written = ParsedOptions.load(
                 Map.of(),
                 Map.of(
                         "config",

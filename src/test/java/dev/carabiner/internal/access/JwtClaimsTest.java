@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
-import dev.carabiner.config.AuthOptions.Jwt;
-import dev.carabiner.config.CarabinerOptions;
+import dev.carabiner.internal.settings.AuthOptions.Jwt;
+import dev.carabiner.internal.settings.ParsedOptions;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -217,7 +217,7 @@ class JwtClaimsTest {
 
     @Test
     void new_subjectWithAPatternAsItsScope_isRefused() {
-        Jwt options = CarabinerOptions.defaults()
+        Jwt options = ParsedOptions.defaults()
                 .with(Map.of(
                         "auth.mode", "jwt",
                         "auth.jwt.keys", "keys",

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.carabiner.Platform;
-import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.config.InvalidOptionException;
+import dev.carabiner.internal.settings.ParsedOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,12 +36,12 @@ final class DefaultDirectoryTest {
     @Test
     void complete_fourNodesForThreeVoters_givesTheLastNoVoteAndNoName() {
         for (int number = 1; number <= 3; number++) {
-            CarabinerOptions voter = complete(Map.of("cluster.raft", "3"));
+            ParsedOptions voter = complete(Map.of("cluster.raft", "3"));
             assertThat(voter.dataDir()).contains(home.resolve(".local/state/carabiner/shop/" + number));
             assertThat(voter.name()).contains("node-" + number);
         }
 
-        CarabinerOptions last = complete(Map.of("cluster.raft", "3"));
+        ParsedOptions last = complete(Map.of("cluster.raft", "3"));
 
         assertThat(last.dataDir()).isEmpty();
         assertThat(last.name()).isEmpty();
@@ -119,13 +119,13 @@ final class DefaultDirectoryTest {
                 .hasMessageContaining(reason);
     }
 
-    private CarabinerOptions complete(Map<String, String> settings) {
+    private ParsedOptions complete(Map<String, String> settings) {
         return complete(Map.of("HOME", home.toString()), settings);
     }
 
-    private CarabinerOptions complete(Map<String, String> environment, Map<String, String> settings) {
+    private ParsedOptions complete(Map<String, String> environment, Map<String, String> settings) {
         DefaultDirectory node = new DefaultDirectory(
-                CarabinerOptions.defaults().with("cluster.name", "shop").with(settings), environment);
+                ParsedOptions.defaults().with("cluster.name", "shop").with(settings), environment);
         nodes.add(node);
         return node.complete();
     }

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.carabiner.Platform;
 import dev.carabiner.TestAuthority;
-import dev.carabiner.config.CarabinerOptions;
-import dev.carabiner.config.PemFile;
-import dev.carabiner.config.TlsFiles;
-import dev.carabiner.config.TlsIdentity;
+import dev.carabiner.internal.settings.ParsedOptions;
+import dev.carabiner.internal.settings.PemFile;
+import dev.carabiner.internal.settings.TlsFiles;
+import dev.carabiner.internal.settings.TlsIdentity;
 import dev.carabiner.internal.tls.PeerCertificates;
 import java.io.IOException;
 import java.io.InputStream;
@@ -103,7 +103,7 @@ class InitCommandTest {
     @CsvSource({"a,10.0.0.1,10.0.0.1", "b,db.example.org,db.example.org", "c,fd00::3,fd00:0:0:0:0:0:0:3"})
     void firstRun_givesEachHostSafeSettingsAndACertificate(String name, String host, String certified)
             throws Exception {
-        CarabinerOptions settings = settings(name);
+        ParsedOptions settings = settings(name);
 
         assertThat(settings.cluster().name()).isEqualTo("shop");
         assertThat(settings.cluster().host()).isEqualTo(host);
@@ -425,8 +425,8 @@ class InitCommandTest {
                 .toList();
     }
 
-    private CarabinerOptions settings(String name) {
-        return CarabinerOptions.load(Map.of(), Map.of("config", root + "/" + name + "/carabiner.yaml"));
+    private ParsedOptions settings(String name) {
+        return ParsedOptions.load(Map.of(), Map.of("config", root + "/" + name + "/carabiner.yaml"));
     }
 
     /** Returns the identity of a member, after the checks that its peers make. */

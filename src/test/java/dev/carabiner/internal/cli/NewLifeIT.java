@@ -6,9 +6,9 @@ import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.cluster.TestDirectories;
-import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.cli.terminal.ResultWriter;
 import dev.carabiner.internal.cli.terminal.Terminal;
+import dev.carabiner.internal.settings.ParsedOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -35,7 +35,7 @@ class NewLifeIT {
     void member_whoseHazelcastHasEnded_joinsAgainInTheSameProcess_evenIfItsPortIsTakenAtFirst() throws Exception {
         Deque<Integer> ports = TestCluster.freePorts(2);
         int meshPort = ports.remove();
-        CarabinerOptions options = CarabinerOptions.defaults()
+        ParsedOptions options = ParsedOptions.defaults()
                 .with(Map.of(
                         "cluster.name",
                         cluster,

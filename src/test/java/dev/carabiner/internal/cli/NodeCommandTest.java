@@ -2,9 +2,9 @@ package dev.carabiner.internal.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.cli.terminal.ResultWriter;
 import dev.carabiner.internal.cli.terminal.Terminal;
+import dev.carabiner.internal.settings.ParsedOptions;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.Writer;
@@ -59,7 +59,7 @@ class NodeCommandTest {
                 "debug",
                 "--insecure");
 
-        CarabinerOptions options = CarabinerOptions.load(Map.of(), flags);
+        ParsedOptions options = ParsedOptions.load(Map.of(), flags);
 
         assertThat(options.name()).contains("n");
         assertThat(options.http().host()).isEqualTo("10.0.0.1");
@@ -71,7 +71,7 @@ class NodeCommandTest {
         assertThat(options.dataDir()).contains(Path.of("/srv/n"));
         assertThat(options.zone()).contains("z");
         assertThat(options.weight()).isEqualTo(2.5);
-        assertThat(options.log()).isEqualTo(new CarabinerOptions.Log("json", "debug"));
+        assertThat(options.log()).isEqualTo(new ParsedOptions.Log("json", "debug"));
         assertThat(options.insecure()).isTrue();
     }
 

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.carabiner.TestAuthority;
 import dev.carabiner.TestAuthority.Wish;
-import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.config.InvalidOptionException;
+import dev.carabiner.internal.settings.ParsedOptions;
 import io.vertx.core.eventbus.EventBusOptions;
 import io.vertx.core.http.ClientAuth;
 import java.io.IOException;
@@ -41,7 +41,7 @@ class BusTlsTest {
 
     @Test
     void applied_off_changesNothing() {
-        BusTls off = BusTls.read(CarabinerOptions.defaults().cluster());
+        BusTls off = BusTls.read(ParsedOptions.defaults().cluster());
 
         assertThat(off.label()).isEqualTo("off");
         assertThat(off.applied(new EventBusOptions()).toJson()).isEqualTo(new EventBusOptions().toJson());
@@ -63,7 +63,7 @@ class BusTlsTest {
     @Test
     void read_certificateForServersOnly_isRefused() throws IOException {
         OLD.leaf("web", Wish.USUAL.forServersOnly(), "localhost").into(folder, "web");
-        CarabinerOptions options = options("web", OLD.pem());
+        ParsedOptions options = options("web", OLD.pem());
 
         assertThatThrownBy(() -> BusTls.read(options.cluster()))
                 .isInstanceOf(InvalidOptionException.class)
@@ -75,9 +75,9 @@ class BusTlsTest {
         return BusTls.read(options("own", accepted).cluster());
     }
 
-    private CarabinerOptions options(String name, String accepted) throws IOException {
+    private ParsedOptions options(String name, String accepted) throws IOException {
         Path authorities = Files.writeString(folder.resolve("ca.pem"), accepted);
-        return CarabinerOptions.defaults()
+        return ParsedOptions.defaults()
                 .with(Map.of(
                         "cluster.tls.certificate", folder.resolve(name + ".pem").toString(),
                         "cluster.tls.key", folder.resolve(name + ".key").toString(),

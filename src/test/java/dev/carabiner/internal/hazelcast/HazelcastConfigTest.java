@@ -7,7 +7,7 @@ import com.hazelcast.config.Config;
 import com.hazelcast.config.JoinConfig;
 import com.hazelcast.config.ServerSocketEndpointConfig;
 import com.hazelcast.config.TcpIpConfig;
-import dev.carabiner.config.CarabinerOptions;
+import dev.carabiner.internal.settings.ParsedOptions;
 import java.util.Map;
 import java.util.Optional;
 import java.util.logging.Logger;
@@ -23,7 +23,7 @@ class HazelcastConfigTest {
 
     @Test
     void of_defaults_triesTwentyPortsAndAsksTheMeshForMembers() {
-        Config config = HazelcastConfig.of(CarabinerOptions.defaults(), DISCOVERY);
+        Config config = HazelcastConfig.of(ParsedOptions.defaults(), DISCOVERY);
 
         assertThat(endpoint(config).getPort()).isEqualTo(5801);
         assertThat(endpoint(config).getPortCount()).isEqualTo(20);
@@ -33,7 +33,7 @@ class HazelcastConfigTest {
 
     @Test
     void of_anApplication_changesOnlyPropertiesThatCannotHarmIt() {
-        Config config = HazelcastConfig.of(CarabinerOptions.defaults(), DISCOVERY);
+        Config config = HazelcastConfig.of(ParsedOptions.defaults(), DISCOVERY);
 
         assertThat(ExpelLimit.of(config)).isEqualTo(ExpelLimit.of(new Config()));
         assertThat(config.getProperties().stringPropertyNames())
@@ -54,7 +54,7 @@ class HazelcastConfigTest {
 
     @Test
     void of_theLimitOfANode_bringsShortTimeouts_unlessASystemPropertyOverridesIt() {
-        CarabinerOptions node = CarabinerOptions.defaults().with("cluster.expelAfter", "5s");
+        ParsedOptions node = ParsedOptions.defaults().with("cluster.expelAfter", "5s");
         String partial = "hazelcast.partial.member.disconnection.resolution.heartbeat.count";
         assertThat(HazelcastConfig.of(node, DISCOVERY).getProperty(partial)).isEqualTo("3");
 
@@ -70,7 +70,7 @@ class HazelcastConfigTest {
 
     @Test
     void of_aPortAskedForByName_isNotSteppedOver() {
-        Config config = HazelcastConfig.of(CarabinerOptions.defaults().with("cluster.port", "6001"), DISCOVERY);
+        Config config = HazelcastConfig.of(ParsedOptions.defaults().with("cluster.port", "6001"), DISCOVERY);
 
         assertThat(endpoint(config).getPort()).isEqualTo(6001);
         assertThat(endpoint(config).isPortAutoIncrement()).isFalse();
@@ -79,7 +79,7 @@ class HazelcastConfigTest {
     @Test
     void of_anUnknownHost_isRefusedWithKeyAndValue() {
         assertThatThrownBy(() -> HazelcastConfig.of(
-                        CarabinerOptions.defaults().with("cluster.host", "no-such-host.invalid"), DISCOVERY))
+                        ParsedOptions.defaults().with("cluster.host", "no-such-host.invalid"), DISCOVERY))
                 .hasMessage("cluster.host: no-such-host.invalid (expected: a name or address of this host)");
     }
 
@@ -95,7 +95,7 @@ class HazelcastConfigTest {
 
     @Test
     void of_anyOptions_leavesTheLoggersOfTheApplicationAlone() {
-        Config config = HazelcastConfig.of(CarabinerOptions.defaults(), DISCOVERY);
+        Config config = HazelcastConfig.of(ParsedOptions.defaults(), DISCOVERY);
 
         assertThat(config.getProperty("hazelcast.logging.type")).isNull();
         assertThat(System.getProperty("hazelcast.logging.type")).isNull();
@@ -109,7 +109,7 @@ class HazelcastConfigTest {
         own.getPartitionGroupConfig().setEnabled(true);
         own.getCPSubsystemConfig().setCPMemberCount(5);
 
-        Config config = HazelcastConfig.complete(own, CarabinerOptions.defaults(), Optional.empty());
+        Config config = HazelcastConfig.complete(own, ParsedOptions.defaults(), Optional.empty());
 
         assertThat(config.getClusterName()).isEqualTo("shop");
         assertThat(config.getNetworkConfig().getPort()).isEqualTo(6000);
@@ -123,7 +123,7 @@ class HazelcastConfigTest {
 
     @Test
     void complete_anApplicationsConfiguration_addsWhatTheLockServiceNeeds() {
-        Config config = HazelcastConfig.complete(new Config(), CarabinerOptions.defaults(), Optional.empty());
+        Config config = HazelcastConfig.complete(new Config(), ParsedOptions.defaults(), Optional.empty());
 
         assertThat(config.getProperty("hazelcast.heartbeat.interval.seconds")).isEqualTo("1");
         assertThat(config.getMultiMapConfigs()).containsKey("__vertx.subs");
@@ -142,7 +142,7 @@ class HazelcastConfigTest {
 
         Config config = HazelcastConfig.complete(
                 own,
-                CarabinerOptions.defaults()
+                ParsedOptions.defaults()
                         .with(Map.of(
                                 "cluster.name", "mine",
                                 "cluster.host", "127.0.0.1",

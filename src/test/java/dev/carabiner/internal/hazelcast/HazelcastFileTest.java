@@ -7,7 +7,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.JoinConfig;
 import dev.carabiner.cluster.CarabinerClusterManager;
-import dev.carabiner.config.CarabinerOptions;
+import dev.carabiner.internal.settings.ParsedOptions;
 import io.vertx.core.Promise;
 import java.io.IOException;
 import java.io.InputStream;
@@ -158,15 +158,15 @@ class HazelcastFileTest {
         write("cluster.xml", "<cp-subsystem><cp-member-count>3</cp-member-count></cp-subsystem>");
         HazelcastFile file = HazelcastFile.find(Optional.empty()).orElseThrow();
 
-        assertThat(file.completed(CarabinerOptions.defaults()).cluster().raft()).hasValue(3);
-        assertThat(file.completed(CarabinerOptions.defaults().with("cluster.raft", "5"))
+        assertThat(file.completed(ParsedOptions.defaults()).cluster().raft()).hasValue(3);
+        assertThat(file.completed(ParsedOptions.defaults().with("cluster.raft", "5"))
                         .cluster()
                         .raft())
                 .hasValue(5);
 
         write("cluster.xml", "<cp-subsystem><cp-member-count>4</cp-member-count></cp-subsystem>");
         HazelcastFile four = HazelcastFile.find(Optional.empty()).orElseThrow();
-        assertThatThrownBy(() -> four.completed(CarabinerOptions.defaults()))
+        assertThatThrownBy(() -> four.completed(ParsedOptions.defaults()))
                 .hasMessageMatching("cp-member-count in file:.*cluster.xml: cluster.raft: 4 \\(expected: .*");
     }
 }

@@ -3,8 +3,8 @@ package dev.carabiner.internal.hazelcast;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.config.InvalidOptionException;
+import dev.carabiner.internal.settings.ParsedOptions;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,7 +71,7 @@ final class LockPlaceTest {
     }
 
     private static LockPlace place(Kind kind, String settings) {
-        CarabinerOptions options = CarabinerOptions.defaults()
+        ParsedOptions options = ParsedOptions.defaults()
                 .with(Stream.of(settings.split(" +", -1))
                         .map(setting -> setting.split("=", 2))
                         .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1])));

@@ -2,8 +2,8 @@ package dev.carabiner.internal.hazelcast;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.mesh.MeshSettings.Seed;
+import dev.carabiner.internal.settings.ParsedOptions;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -16,7 +16,7 @@ class MemberMeshTest {
             .toList();
 
     private static List<Seed> seeds(String key, String value) {
-        return MemberMesh.seeds(CarabinerOptions.defaults().with(key, value).cluster());
+        return MemberMesh.seeds(ParsedOptions.defaults().with(key, value).cluster());
     }
 
     private static List<String> addresses(List<Seed> seeds) {
@@ -25,7 +25,7 @@ class MemberMeshTest {
 
     @Test
     void seeds_withoutAJoinList_areTheDefaultPortsOfThisHostAndThoseBesideItsOwn() {
-        assertThat(addresses(MemberMesh.seeds(CarabinerOptions.defaults().cluster())))
+        assertThat(addresses(MemberMesh.seeds(ParsedOptions.defaults().cluster())))
                 .containsAll(DEFAULT)
                 .doesNotHaveDuplicates();
         assertThat(addresses(seeds("cluster.meshPort", "6001")))

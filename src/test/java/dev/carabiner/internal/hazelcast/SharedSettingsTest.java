@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.hazelcast.cluster.Address;
 import com.hazelcast.cluster.impl.MemberImpl;
 import com.hazelcast.version.MemberVersion;
-import dev.carabiner.config.CarabinerOptions;
+import dev.carabiner.internal.settings.ParsedOptions;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +22,7 @@ class SharedSettingsTest {
     }
 
     private static SharedSettings joining(String entries) {
-        CarabinerOptions options = CarabinerOptions.defaults().with(Map.of("cluster.join", entries));
+        ParsedOptions options = ParsedOptions.defaults().with(Map.of("cluster.join", entries));
         return SharedSettings.of(options, BusTls.read(options.cluster()));
     }
 }

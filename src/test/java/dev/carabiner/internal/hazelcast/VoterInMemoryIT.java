@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.carabiner.Carabiner;
 import dev.carabiner.cluster.ClusterSettings;
 import dev.carabiner.cluster.TestCluster;
-import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.consensus.host.DataDirectory;
 import dev.carabiner.internal.consensus.host.MemberRegisters;
+import dev.carabiner.internal.settings.ParsedOptions;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.util.Map;
@@ -21,7 +21,7 @@ final class VoterInMemoryIT {
     @Test
     void join_besideAVoterWithoutADirectory_namesItAndTheStep_andStoresNothingOfItsGroup() throws Exception {
         ClusterSettings settings = new ClusterSettings(3, Map.of("http.port", "0"));
-        CarabinerOptions old = settings.nextMember(Map.of("name", "old", "data.dir", "", "cluster.form", "true"));
+        ParsedOptions old = settings.nextMember(Map.of("name", "old", "data.dir", "", "cluster.form", "true"));
         BusTls tls = BusTls.read(old.cluster());
         MemberMesh mesh = new MemberMesh(old, () -> SharedSettings.of(old, tls), tls, "id");
         Vertx vertx = Vertx.vertx();
@@ -31,7 +31,7 @@ final class VoterInMemoryIT {
                     vertx, mesh.get(), new MemberRegisters.Self("id", "old", Optional.empty()), true, old));
             TestCluster.awaitUntil("a group", () -> registers.status().group().isPresent());
 
-            CarabinerOptions joining = settings.nextMember(Map.of("name", "new"));
+            ParsedOptions joining = settings.nextMember(Map.of("name", "new"));
             assertThatThrownBy(() -> await(Carabiner.open(new VertxOptions(), joining)))
                     .hasMessageContaining("the voter old has no data.dir")
                     .hasMessageContaining("Voters in memory");

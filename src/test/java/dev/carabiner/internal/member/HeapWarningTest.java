@@ -2,11 +2,11 @@ package dev.carabiner.internal.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.carabiner.config.CarabinerOptions;
+import dev.carabiner.internal.settings.ParsedOptions;
 import org.junit.jupiter.api.Test;
 
 final class HeapWarningTest {
-    private final MemberSettings defaults = new MemberSettings(CarabinerOptions.defaults());
+    private final MemberSettings defaults = new MemberSettings(ParsedOptions.defaults());
 
     @Test
     void halfTheHeap_isNamedUnlessTheLimitIsHalvedToo() {

@@ -107,8 +107,8 @@ class MembershipReconcilerTest {
         liveness.update(() -> Set.of("s1", "o1"), List.of(other), 0);
         assertWrites(
                 plan(standing(other, standing), DesiredMembership.LEAVING),
-                next -> assertThat(next.members()).containsExactly(other, standing.withState(MemberState.LEAVING)));
-        assertSettled(plan(standing(other, standing.withState(MemberState.LEAVING)), DesiredMembership.LEAVING));
+                next -> assertThat(next.members()).containsExactly(other, life("self", "s1", MemberState.LEAVING, 1)));
+        assertSettled(plan(standing(other, life("self", "s1", MemberState.LEAVING, 1)), DesiredMembership.LEAVING));
         assertSettled(plan(standing(), DesiredMembership.LEAVING));
     }
 
@@ -120,7 +120,7 @@ class MembershipReconcilerTest {
         assertSettled(plan(standing(self), DesiredMembership.LEAVING));
         assertSettled(plan(standing(other, self), DesiredMembership.LEAVING));
         assertWrites(
-                plan(standing(other, self.withState(MemberState.LEAVING)), DesiredMembership.LEAVING),
+                plan(standing(other, life("self", "s1", MemberState.LEAVING, 1)), DesiredMembership.LEAVING),
                 next -> assertThat(next.members()).containsExactly(other, self));
     }
 

@@ -2,7 +2,7 @@ package dev.carabiner.internal.mesh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.carabiner.config.CarabinerOptions;
+import dev.carabiner.internal.settings.ParsedOptions;
 import dev.carabiner.sim.SimContext;
 import dev.carabiner.sim.SimNetwork;
 import dev.carabiner.sim.SimScheduler;
@@ -39,6 +39,6 @@ class RefusedMembersTest {
                 addresses,
                 context,
                 hello,
-                CarabinerOptions.defaults().with(Map.of("cluster.host", name, "cluster.join", "a")));
+                ParsedOptions.defaults().with(Map.of("cluster.host", name, "cluster.join", "a")));
     }
 }

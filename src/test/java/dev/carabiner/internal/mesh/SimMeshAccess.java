@@ -1,7 +1,7 @@
 package dev.carabiner.internal.mesh;
 
-import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.base.binary.Format;
+import dev.carabiner.internal.settings.ParsedOptions;
 import dev.carabiner.sim.SimBus;
 import dev.carabiner.sim.SimContext;
 import dev.carabiner.sim.SimMesh;
@@ -51,7 +51,7 @@ public final class SimMeshAccess implements MeshAccess {
     private Duration timeout;
 
     /** Listens on the host that has the member's name, and begins to dial {@code cluster.join}. */
-    public SimMeshAccess(SimAddresses addresses, SimContext context, Hello hello, CarabinerOptions options) {
+    public SimMeshAccess(SimAddresses addresses, SimContext context, Hello hello, ParsedOptions options) {
         SimScheduler scheduler = addresses.scheduler;
         this.addresses = addresses;
         this.wires = addresses.network.mesh();
@@ -76,7 +76,7 @@ public final class SimMeshAccess implements MeshAccess {
     }
 
     /** On loopback, the first host stands for the ports that a member without a list guesses. */
-    private static List<MeshSettings.Seed> seedsOf(CarabinerOptions.Cluster cluster) {
+    private static List<MeshSettings.Seed> seedsOf(ParsedOptions.Cluster cluster) {
         if (cluster.join().isEmpty() && cluster.isLoopback()) {
             return List.of(new MeshSettings.Seed(new Endpoint("n0", SimAddresses.PORT), true));
         }

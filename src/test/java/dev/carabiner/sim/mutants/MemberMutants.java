@@ -27,8 +27,8 @@ final class MemberMutants {
             Mutant.of(
                     "more virtual nodes than a ring takes",
                     "A member refuses at its start what it could not use later.",
-                    failing("config.ConfigurationPageTest#guidesAndExampleFile_sayTheBoundsOfNumbers"),
-                    edit("config.CarabinerOptions", "1, HashRing.MAX_VIRTUAL_NODES", "1, 10_000")));
+                    failing("settings.ConfigurationPageTest#guidesAndExampleFile_sayTheBoundsOfNumbers"),
+                    edit("ParsedOptions", "1, HashRing.MAX_VIRTUAL_NODES", "1, 10_000")));
 
     private MemberMutants() {}
 }

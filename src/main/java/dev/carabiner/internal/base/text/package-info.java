@@ -6,7 +6,7 @@
  *
  * <p>May use the JDK, Vert.x, Jackson and the YAML parser. {@code carabiner-client} has only the
  * one class of that parser that {@link FileText} needs.
- * {@code config} reads settings with it, {@code access} reads tokens, {@code cli} reads flags.
+ * {@code settings} reads settings with it, {@code access} reads tokens, {@code cli} reads flags.
  * {@link CredentialFile} supplies a client with its token, and reads on a worker.
  */
 @NullMarked

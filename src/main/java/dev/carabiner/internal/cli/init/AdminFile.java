@@ -2,11 +2,11 @@ package dev.carabiner.internal.cli.init;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.access.ApiToken;
 import dev.carabiner.internal.access.NewToken;
 import dev.carabiner.internal.access.TokenFile;
 import dev.carabiner.internal.base.text.ShellWords;
+import dev.carabiner.internal.settings.ParsedOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ record AdminFile(Path root, FolderWriter writer, Findings findings) {
     private static final Pattern URLS = Pattern.compile("(?m)^((?:export )?CARABINER_URL=)['\"]?([^'\"\\s]*)['\"]?");
     private static final Pattern TOKEN = Pattern.compile("(?m)^[^#\\n]*(cbn_[\\w-]+)");
 
-    void write(HostChange change, Map<Host, CarabinerOptions> hosts) throws IOException {
+    void write(HostChange change, Map<Host, ParsedOptions> hosts) throws IOException {
         Path file = root.resolve(ClusterFolder.ADMIN);
         Map<String, String> subjects = TokenFile.subjects(root.resolve(ClusterFolder.TOKENS));
         List<String> urls = urlsOf(hosts);
@@ -49,13 +49,13 @@ record AdminFile(Path root, FolderWriter writer, Findings findings) {
         }
     }
 
-    static List<String> urlsOf(Map<Host, CarabinerOptions> hosts) {
+    static List<String> urlsOf(Map<Host, ParsedOptions> hosts) {
         return hosts.entrySet().stream()
                 .flatMap(host -> urlOf(host.getKey(), host.getValue()).stream())
                 .toList();
     }
 
-    private static Optional<String> urlOf(Host host, CarabinerOptions settings) {
+    private static Optional<String> urlOf(Host host, ParsedOptions settings) {
         Host gateway = settings.http().host().matches("[0.:]+")
                 ? host
                 : new Host(host.name(), settings.http().host());

@@ -3,12 +3,12 @@ package dev.carabiner.internal.cli.init;
 import static dev.carabiner.internal.cli.init.Layout.require;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.carabiner.config.CarabinerOptions;
-import dev.carabiner.config.PemFile;
-import dev.carabiner.config.TlsFiles;
-import dev.carabiner.config.TlsIdentity;
 import dev.carabiner.internal.access.TokenFile;
 import dev.carabiner.internal.base.text.FileText;
+import dev.carabiner.internal.settings.ParsedOptions;
+import dev.carabiner.internal.settings.PemFile;
+import dev.carabiner.internal.settings.TlsFiles;
+import dev.carabiner.internal.settings.TlsIdentity;
 import dev.carabiner.internal.tools.ca.Authority;
 import dev.carabiner.internal.tools.ca.Authority.Issued;
 import io.vertx.core.json.JsonObject;
@@ -46,7 +46,7 @@ public final class ClusterFolder {
 
     private final Path root;
     private final Optional<Layout> layout;
-    private final Map<Host, CarabinerOptions> known = new LinkedHashMap<>();
+    private final Map<Host, ParsedOptions> known = new LinkedHashMap<>();
 
     /** The folders whose settings have another name. */
     private final Map<Path, Host> misnamed = new LinkedHashMap<>();
@@ -89,7 +89,7 @@ public final class ClusterFolder {
                 : JsonObject.of();
         for (Path folder : entries(root)) {
             if (Files.exists(folder.resolve(SETTINGS))) {
-                CarabinerOptions settings = CarabinerOptions.load(
+                ParsedOptions settings = ParsedOptions.load(
                         Map.of(), Map.of("config", folder.resolve(SETTINGS).toString()));
                 Host host = new Host(
                         settings.name().orElse(settings.cluster().host()),
@@ -123,10 +123,10 @@ public final class ClusterFolder {
         requireTokens();
         Map<Host, SettingsText> texts =
                 new HostSettings(root, known, layout.orElse(wish.layout()), findings).after(wish, change, hosts);
-        Map<Host, CarabinerOptions> settings = HostSettings.load(texts);
+        Map<Host, ParsedOptions> settings = HostSettings.load(texts);
         Authority authority = has(CA_KEY) || has(CA) || !known.isEmpty() ? readAuthority() : Authority.create();
         Map<Host, Issued> certificates = new LinkedHashMap<>();
-        for (Map.Entry<Host, CarabinerOptions> each : settings.entrySet()) {
+        for (Map.Entry<Host, ParsedOptions> each : settings.entrySet()) {
             Host host = each.getKey();
             if (wish.renew() || !known.containsKey(host) || !Files.exists(file(host, CERTIFICATE))) {
                 certificates.put(
@@ -150,7 +150,7 @@ public final class ClusterFolder {
                 .sorted()
                 .toList());
         List<Instant> ends = new ArrayList<>();
-        for (Map.Entry<Host, CarabinerOptions> host : settings.entrySet()) {
+        for (Map.Entry<Host, ParsedOptions> host : settings.entrySet()) {
             completeHost(writer, host.getKey(), host.getValue(), wish.layout(), firewall);
             new HostCertificate(host.getKey(), host.getValue())
                     .check(root.resolve(host.getKey().name()), findings)
@@ -197,8 +197,7 @@ public final class ClusterFolder {
         return List.copyOf(byName.values());
     }
 
-    private void completeHost(
-            FolderWriter writer, Host host, CarabinerOptions settings, Layout wanted, Firewall firewall)
+    private void completeHost(FolderWriter writer, Host host, ParsedOptions settings, Layout wanted, Firewall firewall)
             throws IOException, GeneralSecurityException {
         Path installDir = settings.auth().tokens().map(Path::getParent).orElse(wanted.installDir(host.name()));
         Path data = settings.dataDir().orElse(wanted.dataDir(host.name()));

@@ -3,9 +3,9 @@ package dev.carabiner.internal.cli.init;
 import static dev.carabiner.internal.cli.init.Layout.require;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.carabiner.config.CarabinerOptions;
-import dev.carabiner.config.Port;
 import dev.carabiner.internal.base.text.FileText;
+import dev.carabiner.internal.settings.ParsedOptions;
+import dev.carabiner.internal.settings.Port;
 import io.netty.util.NetUtil;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -101,8 +101,7 @@ record Firewall(List<String> members) {
     }
 
     /** Writes the files of one host. Rules that would now lock a member out become rules that remove the table. */
-    void write(FolderWriter writer, Path folder, CarabinerOptions.Cluster settings, Findings findings)
-            throws IOException {
+    void write(FolderWriter writer, Path folder, ParsedOptions.Cluster settings, Findings findings) throws IOException {
         List<Port> all = List.of(settings.busPort(), settings.port(), settings.meshPort());
         String ports = all.stream()
                 .filter(port -> !port.isAny())

@@ -1,11 +1,11 @@
 package dev.carabiner.internal.cli.init;
 
-import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.config.InvalidOptionException;
-import dev.carabiner.config.PemFile;
-import dev.carabiner.config.TlsFiles;
-import dev.carabiner.config.TlsIdentity;
 import dev.carabiner.internal.protocol.CertificateDocument;
+import dev.carabiner.internal.settings.ParsedOptions;
+import dev.carabiner.internal.settings.PemFile;
+import dev.carabiner.internal.settings.TlsFiles;
+import dev.carabiner.internal.settings.TlsIdentity;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The certificate that a host needs for its settings. */
-record HostCertificate(Host host, CarabinerOptions settings) {
+record HostCertificate(Host host, ParsedOptions settings) {
     List<String> names() {
         return Stream.concat(
                         Stream.of(host.name(), host.address(), settings.httpAddress()),

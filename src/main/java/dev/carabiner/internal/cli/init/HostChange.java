@@ -2,8 +2,8 @@ package dev.carabiner.internal.cli.init;
 
 import static dev.carabiner.internal.cli.init.Layout.require;
 
-import dev.carabiner.config.CarabinerOptions;
-import dev.carabiner.config.JoinAddress;
+import dev.carabiner.internal.settings.JoinAddress;
+import dev.carabiner.internal.settings.ParsedOptions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -71,7 +71,7 @@ record HostChange(List<Host> before, List<Host> after) {
     }
 
     /** Returns a list of {@code cluster.join} in which other hosts take the places of those that are gone. */
-    List<String> join(List<JoinAddress> old, Map<Host, CarabinerOptions> served) {
+    List<String> join(List<JoinAddress> old, Map<Host, ParsedOptions> served) {
         List<JoinAddress> kept =
                 old.stream().filter(entry -> !isGone(entry.host())).toList();
         Stream<String> others = served.entrySet().stream()

@@ -2,9 +2,9 @@ package dev.carabiner.internal.cli.init;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.carabiner.config.CarabinerOptions;
-import dev.carabiner.config.JoinAddress;
 import dev.carabiner.internal.base.text.FileText;
+import dev.carabiner.internal.settings.JoinAddress;
+import dev.carabiner.internal.settings.ParsedOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * @param known the hosts that have settings now
  * @param first the flags with which those were written
  */
-record HostSettings(Path root, Map<Host, CarabinerOptions> known, Layout first, Findings findings) {
+record HostSettings(Path root, Map<Host, ParsedOptions> known, Layout first, Findings findings) {
     private static final String JOIN = "cluster.join";
 
     /** Returns the texts for these hosts. With {@code --renew}, old hosts get further HTTP names too. */
@@ -36,7 +36,7 @@ record HostSettings(Path root, Map<Host, CarabinerOptions> known, Layout first, 
                     .findFirst();
             texts.put(host, old.isPresent() ? updated(old.get(), host, wish) : created(host, wish.layout(), hosts));
         }
-        Map<Host, CarabinerOptions> loaded = load(texts);
+        Map<Host, ParsedOptions> loaded = load(texts);
         loaded.forEach((host, settings) -> {
             List<JoinAddress> join = settings.cluster().join();
             if (join.size() < 3 || join.stream().anyMatch(entry -> change.isGone(entry.host()))) {
@@ -46,8 +46,8 @@ record HostSettings(Path root, Map<Host, CarabinerOptions> known, Layout first, 
         return texts;
     }
 
-    static Map<Host, CarabinerOptions> load(Map<Host, SettingsText> texts) throws IOException {
-        Map<Host, CarabinerOptions> loaded = new LinkedHashMap<>();
+    static Map<Host, ParsedOptions> load(Map<Host, SettingsText> texts) throws IOException {
+        Map<Host, ParsedOptions> loaded = new LinkedHashMap<>();
         for (Map.Entry<Host, SettingsText> text : texts.entrySet()) {
             loaded.put(text.getKey(), text.getValue().load());
         }
@@ -56,7 +56,7 @@ record HostSettings(Path root, Map<Host, CarabinerOptions> known, Layout first, 
 
     private SettingsText updated(Host old, Host host, ClusterFolder.Wish wish) throws IOException {
         SettingsText text = read(old);
-        CarabinerOptions.Http http = Objects.requireNonNull(known.get(old)).http();
+        ParsedOptions.Http http = Objects.requireNonNull(known.get(old)).http();
         if (!old.equals(host)) {
             text = text.with("cluster.host", host.address());
             if (old.isAt(http.host())) {

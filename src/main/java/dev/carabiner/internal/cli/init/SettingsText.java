@@ -2,9 +2,9 @@ package dev.carabiner.internal.cli.init;
 
 import static dev.carabiner.internal.cli.init.Layout.require;
 
-import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.base.text.FileText;
 import dev.carabiner.internal.base.text.YamlText;
+import dev.carabiner.internal.settings.ParsedOptions;
 import io.vertx.core.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -93,10 +93,10 @@ record SettingsText(Path path, FileText file) {
     }
 
     /** Returns the settings as a member would read them. */
-    CarabinerOptions load() throws IOException {
+    ParsedOptions load() throws IOException {
         Path draft = Files.createTempFile("carabiner", ".yaml");
         try {
-            return CarabinerOptions.load(
+            return ParsedOptions.load(
                     Map.of(), Map.of("config", Files.write(draft, file.bytes()).toString()));
         } finally {
             Files.delete(draft);

@@ -1,9 +1,9 @@
 package dev.carabiner.internal.cli.log;
 
-import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.base.text.PlatformText;
 import dev.carabiner.internal.base.text.Words;
 import dev.carabiner.internal.cli.terminal.StandardStreams;
+import dev.carabiner.internal.settings.ParsedOptions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -92,7 +92,7 @@ public final class ProcessLog {
     }
 
     /** Applies the log settings of a member, which may come from a file or from flags. */
-    public static void configure(CarabinerOptions.Log settings) {
+    public static void configure(ParsedOptions.Log settings) {
         if (!isConfiguredElsewhere()) {
             Optional.ofNullable(LEVELS.get(settings.level())).ifPresent(ProcessLog::setLevel);
             setFormat(settings.format());

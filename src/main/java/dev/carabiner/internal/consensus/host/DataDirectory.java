@@ -1,6 +1,5 @@
 package dev.carabiner.internal.consensus.host;
 
-import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.base.text.UpgradeStep;
 import dev.carabiner.internal.consensus.journal.JournalFile;
 import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
@@ -11,6 +10,7 @@ import dev.carabiner.internal.consensus.storage.JournalStorage;
 import dev.carabiner.internal.mesh.Hello;
 import dev.carabiner.internal.ports.JournalStats;
 import dev.carabiner.internal.ports.Timers;
+import dev.carabiner.internal.settings.ParsedOptions;
 import dev.carabiner.internal.vertx.Buffers;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -75,14 +75,14 @@ public final class DataDirectory implements DirectoryAccess {
      *
      * @return empty if {@code data.dir} is not set; else may fail with one line for the operator
      */
-    public static Future<Optional<DataDirectory>> open(Vertx vertx, String clusterName, CarabinerOptions options) {
+    public static Future<Optional<DataDirectory>> open(Vertx vertx, String clusterName, ParsedOptions options) {
         return options.dataDir()
                 .map(path -> vertx.executeBlocking(
                         () -> Optional.of(open(path.toAbsolutePath(), clusterName, options)), false))
                 .orElseGet(() -> Future.succeededFuture(Optional.empty()));
     }
 
-    private static DataDirectory open(Path path, String clusterName, CarabinerOptions options) {
+    private static DataDirectory open(Path path, String clusterName, ParsedOptions options) {
         Map<String, String> settings = Map.of(
                 "cluster.name", clusterName,
                 "locks.shards", Integer.toString(options.locks().shards()),
@@ -112,7 +112,7 @@ public final class DataDirectory implements DirectoryAccess {
         }
     }
 
-    private static Optional<String> refusalWithOneVoter(JournalContent found, CarabinerOptions options) {
+    private static Optional<String> refusalWithOneVoter(JournalContent found, ParsedOptions options) {
         if (!options.cluster().vote()) {
             // It would resume its seat, which is a majority, and serve beside the only voter.
             return Optional.of("has the state of a voter, but cluster.vote is false (expected: no data.dir beside the"

@@ -1,6 +1,6 @@
 package dev.carabiner.internal.consensus.host;
 
-import dev.carabiner.config.CarabinerOptions;
+import dev.carabiner.internal.settings.ParsedOptions;
 
 /** Whether {@code cluster.join} lets a member form a group when it finds none. */
 enum JoinList {
@@ -21,7 +21,7 @@ enum JoinList {
      *
      * @param loopback whether only this host can reach the member. No partition can hide a group then
      */
-    static JoinList of(CarabinerOptions.Cluster settings, boolean loopback) {
+    static JoinList of(ParsedOptions.Cluster settings, boolean loopback) {
         if (!settings.vote()) {
             return NON_VOTER;
         }

@@ -1,8 +1,8 @@
 package dev.carabiner.internal.consensus.host;
 
-import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.consensus.voters.VoterPlan;
 import dev.carabiner.internal.mesh.Endpoint;
+import dev.carabiner.internal.settings.ParsedOptions;
 import java.util.Optional;
 
 /**
@@ -16,7 +16,7 @@ record LocalMember(
         String name,
         Optional<? extends DirectoryAccess> directory,
         boolean loopback,
-        CarabinerOptions options) {
+        ParsedOptions options) {
     /** Returns the id of this member in the consensus. */
     String voterAt(Endpoint address) {
         return directory.map(own -> own.voter(name)).orElseGet(new Incarnation(id, address.toString())::toString);

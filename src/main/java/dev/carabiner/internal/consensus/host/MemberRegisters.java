@@ -1,6 +1,5 @@
 package dev.carabiner.internal.consensus.host;
 
-import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.base.text.UpgradeStep;
 import dev.carabiner.internal.consensus.Consensus;
 import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
@@ -15,6 +14,7 @@ import dev.carabiner.internal.ports.JournalStats;
 import dev.carabiner.internal.ports.LiveMembers;
 import dev.carabiner.internal.ports.RaftStatus;
 import dev.carabiner.internal.ports.Register;
+import dev.carabiner.internal.settings.ParsedOptions;
 import dev.carabiner.internal.vertx.CallerPromise;
 import dev.carabiner.internal.vertx.ContextTimers;
 import dev.carabiner.internal.vertx.Contexts;
@@ -52,7 +52,7 @@ public final class MemberRegisters implements LiveMembers, CounterTable {
     /** The identity of this member. The id changes with each incarnation; the name does not. */
     public record Self(String id, String name, Optional<DataDirectory> directory) {}
 
-    private MemberRegisters(Vertx vertx, Mesh mesh, Self member, boolean loopback, CarabinerOptions options) {
+    private MemberRegisters(Vertx vertx, Mesh mesh, Self member, boolean loopback, ParsedOptions options) {
         this.vertx = vertx;
         this.mesh = mesh;
         this.openedNanos = mesh.ticker().nanoTime();
@@ -77,7 +77,7 @@ public final class MemberRegisters implements LiveMembers, CounterTable {
      * @param loopback whether only this host can reach the mesh
      */
     public static Future<MemberRegisters> open(
-            Vertx vertx, Mesh mesh, Self member, boolean loopback, CarabinerOptions options) {
+            Vertx vertx, Mesh mesh, Self member, boolean loopback, ParsedOptions options) {
         MemberRegisters registers = new MemberRegisters(vertx, mesh, member, loopback, options);
         return registers
                 .call(() -> registers

@@ -1,8 +1,8 @@
 package dev.carabiner.internal.gateway.http;
 
-import dev.carabiner.config.TlsFiles;
-import dev.carabiner.config.TlsIdentity;
 import dev.carabiner.internal.gateway.TrustedProxies;
+import dev.carabiner.internal.settings.TlsFiles;
+import dev.carabiner.internal.settings.TlsIdentity;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

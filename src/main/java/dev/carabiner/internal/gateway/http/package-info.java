@@ -1,7 +1,7 @@
 /**
  * Offers the operations over HTTP, together with the contract, the dashboard, health and metrics.
  *
- * <p>May use {@code gateway.limits}, {@code base.text}, {@code dev.carabiner}, {@code config},
+ * <p>May use {@code gateway.limits}, {@code base.text}, {@code dev.carabiner}, {@code settings},
  * {@code access}, {@code protocol}, {@code base.trace}, {@code vertx}, {@code operations},
  * {@code gateway} and Vert.x.
  *

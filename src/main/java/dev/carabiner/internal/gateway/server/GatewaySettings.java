@@ -1,7 +1,7 @@
 package dev.carabiner.internal.gateway.server;
 
-import dev.carabiner.config.AuthOptions;
 import dev.carabiner.internal.gateway.http.GatewaySecurity;
+import dev.carabiner.internal.settings.AuthOptions;
 import java.util.OptionalInt;
 
 /**

@@ -1,6 +1,6 @@
 package dev.carabiner.internal.gateway.server;
 
-import dev.carabiner.config.TlsIdentity;
+import dev.carabiner.internal.settings.TlsIdentity;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;

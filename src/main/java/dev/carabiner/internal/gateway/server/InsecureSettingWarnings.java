@@ -1,6 +1,6 @@
 package dev.carabiner.internal.gateway.server;
 
-import dev.carabiner.config.CarabinerOptions;
+import dev.carabiner.internal.settings.ParsedOptions;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -12,9 +12,9 @@ public final class InsecureSettingWarnings {
     private InsecureSettingWarnings() {}
 
     /** One line for each risk; none on loopback. */
-    public static List<String> of(CarabinerOptions options) {
+    public static List<String> of(ParsedOptions options) {
         List<String> lines = new ArrayList<>();
-        CarabinerOptions.Http http = options.http();
+        ParsedOptions.Http http = options.http();
         if (http.port().isEmpty()) {
             return lines; // The member listens nowhere. The routers of applications check for themselves.
         }

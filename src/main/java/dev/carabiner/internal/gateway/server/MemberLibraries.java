@@ -1,7 +1,7 @@
 package dev.carabiner.internal.gateway.server;
 
-import dev.carabiner.config.AuthOptions;
-import dev.carabiner.config.CarabinerOptions;
+import dev.carabiner.internal.settings.AuthOptions;
+import dev.carabiner.internal.settings.ParsedOptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +35,7 @@ public final class MemberLibraries {
     private MemberLibraries() {}
 
     /** Returns one line that names the missing libraries; empty if there are none. */
-    public static Optional<String> missing(CarabinerOptions options) {
+    public static Optional<String> missing(ParsedOptions options) {
         return missing(options.auth().mode(), MemberLibraries::isThere);
     }
 

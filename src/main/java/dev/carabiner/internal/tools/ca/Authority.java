@@ -2,8 +2,8 @@ package dev.carabiner.internal.tools.ca;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import dev.carabiner.config.TlsIdentity;
 import dev.carabiner.internal.base.text.PemBlock;
+import dev.carabiner.internal.settings.TlsIdentity;
 import io.netty.util.NetUtil;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 /**
  * Issues certificates with the JDK's {@code keytool}, for the command {@code init} and the benchmarks.
  *
- * <p>May use {@code config} and {@code base.text}.
+ * <p>May use {@code settings} and {@code base.text}.
  *
  * <p>Entry class: {@link Authority}.
  *

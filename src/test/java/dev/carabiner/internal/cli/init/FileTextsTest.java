@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.Platform;
 import dev.carabiner.ProgramRun;
-import dev.carabiner.config.CarabinerOptions;
+import dev.carabiner.internal.settings.ParsedOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,7 +31,7 @@ class FileTextsTest {
         Path file =
                 Files.writeString(folder.resolve("settings"), FileTexts.settings(HOST, List.of("[fd00::1]:5901"), ODD));
 
-        CarabinerOptions read = CarabinerOptions.load(Map.of(), Map.of("config", file.toString()));
+        ParsedOptions read = ParsedOptions.load(Map.of(), Map.of("config", file.toString()));
 
         assertThat(read.name()).hasValue("null");
         assertThat(read.cluster().name()).isEqualTo(ODD.cluster());

@@ -3,11 +3,11 @@ package dev.carabiner.internal.consensus.host;
 import static java.time.Duration.ofMillis;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.consensus.host.FailureDetector.Evidence;
 import dev.carabiner.internal.mesh.Hello;
 import dev.carabiner.internal.mesh.SimAddresses;
 import dev.carabiner.internal.mesh.SimMeshAccess;
+import dev.carabiner.internal.settings.ParsedOptions;
 import dev.carabiner.sim.SimContext;
 import dev.carabiner.sim.SimEngine;
 import dev.carabiner.sim.SimNetwork;
@@ -84,6 +84,6 @@ class FailureDetectorTest {
     private SimMeshAccess start(String name, String id) {
         SimContext context = scheduler.context(id);
         var _ = engine.join(id, context);
-        return new SimMeshAccess(addresses, context, Hello.of("test", name, id, Map.of()), CarabinerOptions.defaults());
+        return new SimMeshAccess(addresses, context, Hello.of("test", name, id, Map.of()), ParsedOptions.defaults());
     }
 }

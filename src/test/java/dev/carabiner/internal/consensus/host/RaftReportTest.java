@@ -3,13 +3,13 @@ package dev.carabiner.internal.consensus.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.Warnings;
-import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.consensus.group.ConsensusStatus;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.consensus.voters.VoterPlan;
 import dev.carabiner.internal.ports.RaftStatus;
 import dev.carabiner.internal.ports.RaftStatus.State;
+import dev.carabiner.internal.settings.ParsedOptions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -144,7 +144,7 @@ class RaftReportTest {
 
     @Test
     void forming_forAMemberWithoutAVote_saysSo() {
-        CarabinerOptions options = CarabinerOptions.defaults().with("cluster.vote", "false");
+        ParsedOptions options = ParsedOptions.defaults().with("cluster.vote", "false");
 
         RaftStatus status =
                 report(ConsensusStatus.UNKNOWN, ONE, JoinList.of(options.cluster(), true), RaftReportTest::name);
@@ -162,8 +162,8 @@ class RaftReportTest {
     })
     void forming_onANetworkWithFewerEntriesThanVoters_asksForAnOperator(
             String raft, String join, boolean loopback, boolean asks) {
-        CarabinerOptions options =
-                CarabinerOptions.defaults().with("cluster.raft", raft).with("cluster.join", join);
+        ParsedOptions options =
+                ParsedOptions.defaults().with("cluster.raft", raft).with("cluster.join", join);
 
         RaftStatus status =
                 report(ConsensusStatus.UNKNOWN, THREE, JoinList.of(options.cluster(), loopback), RaftReportTest::name);

@@ -1,6 +1,5 @@
 package dev.carabiner.internal.consensus.host;
 
-import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.consensus.Consensus;
 import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
@@ -12,6 +11,7 @@ import dev.carabiner.internal.ports.Distances;
 import dev.carabiner.internal.ports.LiveMembers;
 import dev.carabiner.internal.ports.RaftStatus;
 import dev.carabiner.internal.ports.Register;
+import dev.carabiner.internal.settings.ParsedOptions;
 import dev.carabiner.sim.SimContext;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -39,7 +39,7 @@ public final class SimHost {
      */
     public record Settings(Map<String, String> values) {
         /** Reading settings takes longer than a simulated start. */
-        private static final Map<Settings, CarabinerOptions> OPTIONS = new ConcurrentHashMap<>();
+        private static final Map<Settings, ParsedOptions> OPTIONS = new ConcurrentHashMap<>();
 
         /** Lists the first hosts in {@code cluster.join}. */
         public static Settings of(int listed, VoterPlan plan) {
@@ -66,9 +66,9 @@ public final class SimHost {
             return with("cluster.host", "127.0.0.1");
         }
 
-        public CarabinerOptions options() {
+        public ParsedOptions options() {
             return OPTIONS.computeIfAbsent(
-                    this, first -> CarabinerOptions.defaults().with(values));
+                    this, first -> ParsedOptions.defaults().with(values));
         }
     }
 
@@ -90,7 +90,7 @@ public final class SimHost {
             Settings settings,
             Optional<SimDataDirectory> directory,
             int format) {
-        CarabinerOptions options = settings.options();
+        ParsedOptions options = settings.options();
         Map<String, String> shared =
                 Map.of("locks.shards", Integer.toString(options.locks().shards()));
         Hello hello = new Hello(

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import com.sun.management.ThreadMXBean;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
-import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.protocol.AcquireArgs;
 import dev.carabiner.internal.protocol.BeginAnewArgs;
 import dev.carabiner.internal.protocol.BreakArgs;
@@ -28,6 +27,7 @@ import dev.carabiner.internal.protocol.OwnerArgs;
 import dev.carabiner.internal.protocol.ReleaseArgs;
 import dev.carabiner.internal.protocol.RenewAllArgs;
 import dev.carabiner.internal.protocol.RenewArgs;
+import dev.carabiner.internal.settings.ParsedOptions;
 import dev.carabiner.internal.values.FencingToken;
 import dev.carabiner.internal.values.LeaseId;
 import dev.carabiner.internal.values.LockName;
@@ -323,7 +323,7 @@ class ContractTest {
 
     @Test
     void defaultsAndBounds_areThoseOfTheSettings() {
-        CarabinerOptions.Locks locks = CarabinerOptions.defaults().locks();
+        ParsedOptions.Locks locks = ParsedOptions.defaults().locks();
         JsonObject schemas = DOCUMENT.getJsonObject("components").getJsonObject("schemas");
         JsonObject acquire = schemas.getJsonObject("AcquireRequest").getJsonObject("properties");
 

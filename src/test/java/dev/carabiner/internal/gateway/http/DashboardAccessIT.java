@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.TestAuthority;
 import dev.carabiner.TestAuthority.Leaf;
-import dev.carabiner.config.CarabinerOptions;
-import dev.carabiner.config.PemFile;
-import dev.carabiner.config.TlsFiles;
 import dev.carabiner.internal.access.JwtForge;
 import dev.carabiner.internal.gateway.TrustedProxies;
 import dev.carabiner.internal.gateway.server.GatewaySettings;
 import dev.carabiner.internal.gateway.server.TestGatewaySettings;
+import dev.carabiner.internal.settings.ParsedOptions;
+import dev.carabiner.internal.settings.PemFile;
+import dev.carabiner.internal.settings.TlsFiles;
 import dev.carabiner.site.ProxyProcess;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
@@ -177,7 +177,7 @@ class DashboardAccessIT {
 
     private void openWithJwts() throws Exception {
         Path keys = Files.writeString(folder.resolve("keys.pem"), JwtForge.pem(ISSUER));
-        CarabinerOptions options = CarabinerOptions.defaults()
+        ParsedOptions options = ParsedOptions.defaults()
                 .with(Map.of(
                         "auth.mode", "jwt",
                         "auth.jwt.keys", keys.toString(),

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.carabiner.Warnings;
 import dev.carabiner.cluster.CarabinerClusterManager;
 import dev.carabiner.cluster.TestDirectories;
-import dev.carabiner.config.CarabinerOptions;
+import dev.carabiner.internal.settings.ParsedOptions;
 import io.vertx.core.Vertx;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -19,19 +19,19 @@ class InsecureSettingWarningsTest {
 
     @Test
     void of_defaults_isNothing() {
-        assertThat(InsecureSettingWarnings.of(CarabinerOptions.defaults())).isEmpty();
+        assertThat(InsecureSettingWarnings.of(ParsedOptions.defaults())).isEmpty();
     }
 
     @Test
     void of_openGateway_saysThatEverybodyMayDoEverything() {
-        assertThat(InsecureSettingWarnings.of(CarabinerOptions.defaults().with(EVERYWHERE)))
+        assertThat(InsecureSettingWarnings.of(ParsedOptions.defaults().with(EVERYWHERE)))
                 .containsExactly(
                         "http.host is 192.0.2.1, auth.mode is none: anyone who can reach the gateway has full access");
     }
 
     @Test
     void of_openGatewayForCertifiedClients_isNothing() {
-        assertThat(InsecureSettingWarnings.of(CarabinerOptions.defaults()
+        assertThat(InsecureSettingWarnings.of(ParsedOptions.defaults()
                         .with(EVERYWHERE)
                         .with(Map.of("http.tls.certificate", "a", "http.tls.key", "b", "http.tls.clientCa", "c"))))
                 .isEmpty();
@@ -60,7 +60,7 @@ class InsecureSettingWarningsTest {
     }
 
     private static void doesNotJoin(Map<String, String> settings) {
-        CarabinerOptions options = CarabinerOptions.defaults()
+        ParsedOptions options = ParsedOptions.defaults()
                 .with(Map.of("data.dir", TestDirectories.create(), "cluster.raft", "1"))
                 .with(settings);
         assertThatThrownBy(() -> Vertx.builder()

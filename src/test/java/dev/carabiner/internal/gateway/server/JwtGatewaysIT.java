@@ -2,7 +2,6 @@ package dev.carabiner.internal.gateway.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.access.Caller;
 import dev.carabiner.internal.access.JwtForge;
 import dev.carabiner.internal.gateway.Await;
@@ -12,6 +11,7 @@ import dev.carabiner.internal.gateway.RawPeer.Response;
 import dev.carabiner.internal.gateway.Readiness;
 import dev.carabiner.internal.gateway.ScriptedOperations;
 import dev.carabiner.internal.operations.Session.Close;
+import dev.carabiner.internal.settings.ParsedOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
@@ -51,7 +51,7 @@ class JwtGatewaysIT {
     }
 
     private void open(String keys, String algorithms) throws Exception {
-        CarabinerOptions options = CarabinerOptions.defaults()
+        ParsedOptions options = ParsedOptions.defaults()
                 .with(Map.of(
                         "auth.mode", "jwt",
                         "auth.jwt.keys",

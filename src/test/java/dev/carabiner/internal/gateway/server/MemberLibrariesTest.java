@@ -2,14 +2,14 @@ package dev.carabiner.internal.gateway.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.carabiner.config.AuthOptions;
-import dev.carabiner.config.CarabinerOptions;
+import dev.carabiner.internal.settings.AuthOptions;
+import dev.carabiner.internal.settings.ParsedOptions;
 import org.junit.jupiter.api.Test;
 
 class MemberLibrariesTest {
     @Test
     void missing_withTheClassPathOfThisBuild_isNothing() {
-        assertThat(MemberLibraries.missing(CarabinerOptions.defaults())).isEmpty();
+        assertThat(MemberLibraries.missing(ParsedOptions.defaults())).isEmpty();
         assertThat(MemberLibraries.missing(AuthOptions.Mode.JWT, MemberLibrariesTest::isThere))
                 .isEmpty();
     }

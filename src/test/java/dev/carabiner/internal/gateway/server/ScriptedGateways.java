@@ -2,7 +2,6 @@ package dev.carabiner.internal.gateway.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.gateway.Await;
 import dev.carabiner.internal.gateway.GatewayInstrumentation;
 import dev.carabiner.internal.gateway.RawPeer;
@@ -10,6 +9,7 @@ import dev.carabiner.internal.gateway.Readiness;
 import dev.carabiner.internal.gateway.ScriptedOperations;
 import dev.carabiner.internal.gateway.limits.ResponseBudget;
 import dev.carabiner.internal.gateway.ws.SocketTimeouts;
+import dev.carabiner.internal.settings.ParsedOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
@@ -53,7 +53,7 @@ public final class ScriptedGateways {
     public static GatewaySettings askingForTokens(GatewaySettings settings, Path tokens) {
         return TestGatewaySettings.withAuth(
                 settings,
-                CarabinerOptions.defaults()
+                ParsedOptions.defaults()
                         .with(Map.of("auth.mode", "tokens", "auth.tokens", tokens.toString()))
                         .auth());
     }

@@ -1,8 +1,8 @@
 package dev.carabiner.internal.gateway.server;
 
-import dev.carabiner.config.AuthOptions;
-import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.gateway.http.GatewaySecurity;
+import dev.carabiner.internal.settings.AuthOptions;
+import dev.carabiner.internal.settings.ParsedOptions;
 import java.util.OptionalInt;
 
 /** Builds the settings of a gateway: without a rate limit, and with the defaults for headers and security. */
@@ -16,7 +16,7 @@ public final class TestGatewaySettings {
                 portRange,
                 frame,
                 body,
-                CarabinerOptions.defaults().limits().headers(),
+                ParsedOptions.defaults().limits().headers(),
                 connections,
                 OptionalInt.empty(),
                 OptionalInt.empty(),

@@ -2,7 +2,6 @@ package dev.carabiner.internal.gateway.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.access.Caller;
 import dev.carabiner.internal.access.NewToken;
 import dev.carabiner.internal.gateway.Await;
@@ -14,6 +13,7 @@ import dev.carabiner.internal.gateway.ScriptedOperations;
 import dev.carabiner.internal.gateway.limits.ResponseBudget;
 import dev.carabiner.internal.gateway.ws.SocketTimeouts;
 import dev.carabiner.internal.operations.Session.Close;
+import dev.carabiner.internal.settings.ParsedOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -83,7 +83,7 @@ class TokenGatewaysIT {
     }
 
     private Future<Gateways> open(Vertx on, SocketTimeouts times, OptionalInt rate) {
-        CarabinerOptions options = CarabinerOptions.defaults()
+        ParsedOptions options = ParsedOptions.defaults()
                 .with(Map.of(
                         "auth.mode",
                         "tokens",

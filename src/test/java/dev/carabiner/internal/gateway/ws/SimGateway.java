@@ -2,13 +2,13 @@ package dev.carabiner.internal.gateway.ws;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
-import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.access.Caller;
 import dev.carabiner.internal.base.trace.RequestId;
 import dev.carabiner.internal.operations.Operations;
 import dev.carabiner.internal.operations.Session;
 import dev.carabiner.internal.protocol.LeavingEvent;
 import dev.carabiner.internal.protocol.RequestFrame;
+import dev.carabiner.internal.settings.ParsedOptions;
 import dev.carabiner.sim.SimContext;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -116,7 +116,7 @@ public final class SimGateway {
         private void greet() {
             sendEvent(
                     "hello",
-                    JsonObject.of("frame", CarabinerOptions.defaults().limits().frame()));
+                    JsonObject.of("frame", ParsedOptions.defaults().limits().frame()));
             session.welcome().onSuccess(welcome -> sendEvent("welcome", welcome));
         }
 

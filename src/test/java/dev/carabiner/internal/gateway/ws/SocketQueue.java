@@ -1,7 +1,6 @@
 package dev.carabiner.internal.gateway.ws;
 
 import dev.carabiner.OperationFailure;
-import dev.carabiner.config.AuthOptions;
 import dev.carabiner.internal.access.Authenticator;
 import dev.carabiner.internal.access.Caller;
 import dev.carabiner.internal.gateway.ClientSide;
@@ -10,6 +9,7 @@ import dev.carabiner.internal.gateway.Sender;
 import dev.carabiner.internal.gateway.limits.ClientRates;
 import dev.carabiner.internal.gateway.limits.ResponseBudget;
 import dev.carabiner.internal.operations.Session;
+import dev.carabiner.internal.settings.AuthOptions;
 import dev.carabiner.ordering.CongestedQueue;
 import dev.carabiner.ordering.LeaseOp;
 import io.vertx.core.Vertx;

@@ -1,7 +1,7 @@
 package dev.carabiner.bench.member;
 
 import dev.carabiner.cluster.CarabinerClusterManager;
-import dev.carabiner.config.CarabinerOptions;
+import dev.carabiner.internal.settings.ParsedOptions;
 import dev.carabiner.internal.consensus.host.VertxRegisters;
 import dev.carabiner.internal.hazelcast.ClusterMember;
 import dev.carabiner.internal.ports.Register;
@@ -29,7 +29,7 @@ record RegisterLoad(ClusterMember member, VertxRegisters registers) implements D
     private static final int ATTEMPTS = 5;
 
     /** Completes once the registers respond. */
-    static Future<RegisterLoad> start(CarabinerOptions options) {
+    static Future<RegisterLoad> start(ParsedOptions options) {
         CarabinerClusterManager manager =
                 new CarabinerClusterManager(options.with("locks.shards", Integer.toString(MOST_CALLERS)));
         ClusterMember member = ClusterMember.of(manager);

@@ -2,7 +2,7 @@ package dev.carabiner.bench.member;
 
 import dev.carabiner.Carabiner;
 import dev.carabiner.cluster.CarabinerClusterManager;
-import dev.carabiner.config.CarabinerOptions;
+import dev.carabiner.internal.settings.ParsedOptions;
 import dev.carabiner.internal.hazelcast.PlainVertx;
 import dev.carabiner.bench.driver.Driver;
 import dev.carabiner.bench.driver.LockCallers;
@@ -47,7 +47,7 @@ public enum Software {
 
     /** Performs such an order, and blocks until the software is ready. */
     public static Driver start(JsonObject order) {
-        CarabinerOptions options = CarabinerOptions.defaults()
+        ParsedOptions options = ParsedOptions.defaults()
                 .with(order.getJsonObject("settings").stream()
                         .collect(Collectors.toMap(Map.Entry::getKey, setting -> (String) setting.getValue())));
         return switch (valueOf(order.getString("software"))) {
@@ -63,7 +63,7 @@ public enum Software {
         };
     }
 
-    private static Future<Driver> application(ClusterManager manager, CarabinerOptions options) {
+    private static Future<Driver> application(ClusterManager manager, ParsedOptions options) {
         EventBusOptions loopback =
                 new EventBusOptions().setHost(options.cluster().host());
         return Vertx.builder()
