@@ -95,7 +95,7 @@ public final class SimGroup {
         private final SimContext context;
         private final SimHost node;
 
-        Seat(String id, SimContext context, Optional<SimJournal> journal, int format) {
+        Seat(String id, SimContext context, Optional<SimJournal> journal) {
             this.id = id;
             this.context = context;
             this.journal = journal;
@@ -106,7 +106,7 @@ public final class SimGroup {
             if (zone != null) {
                 settings = settings.with("zone", zone);
             }
-            this.node = new SimHost(addresses, context, host(id), settings, journal.map(SimJournal::directory), format);
+            this.node = new SimHost(addresses, context, host(id), settings, journal.map(SimJournal::directory));
             this.voter = node.voter();
         }
 
@@ -265,12 +265,12 @@ public final class SimGroup {
     }
 
     /** Adds a member. The first ones form the group. */
-    void join(String id, SimContext context, Optional<SimJournal> journal, int format) {
+    void join(String id, SimContext context, Optional<SimJournal> journal) {
         if (movesTheLead && scheduler.chance(0.3)) {
             priority(host(id), scheduler.random().nextInt(2));
             members.keySet().forEach(other -> network.roundTrip(host(id), host(other), Distances.FAR.multipliedBy(2)));
         }
-        Seat seat = new Seat(id, context, journal, format);
+        Seat seat = new Seat(id, context, journal);
         context.enter(seat::start);
         members.put(id, seat);
         byVoter.put(seat.voter, seat);

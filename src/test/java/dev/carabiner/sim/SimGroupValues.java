@@ -23,9 +23,6 @@ import java.util.stream.IntStream;
  * so this class stands before those of production, and sees the values there.
  */
 final class SimGroupValues implements Tokens {
-    /** The register that only the host of the consensus uses. */
-    private static final String FORMAT = "format";
-
     private final Tokens tokens = ProductionTokens.create();
     private final SimGroup.Events events;
     private final Map<String, SimRegister> registers = new TreeMap<>();
@@ -53,11 +50,6 @@ final class SimGroupValues implements Tokens {
     @Override
     public boolean issuesTokens(String register) {
         return tokens.issuesTokens(register);
-    }
-
-    @Override
-    public int formatOf(String register, Buffer value) {
-        return tokens.formatOf(register, value);
     }
 
     @Override
@@ -104,7 +96,7 @@ final class SimGroupValues implements Tokens {
     }
 
     private void written(Operation operation) {
-        if (operation instanceof Operation.Write write && !write.register().equals(FORMAT)) {
+        if (operation instanceof Operation.Write write) {
             register(write.register()).written(write.next());
         } else if (operation instanceof Operation.Extend extend) {
             SimRegister register = register(extend.register());
@@ -160,7 +152,7 @@ final class SimGroupValues implements Tokens {
         }
         writeRaised(raised);
         raised.forEach((key, value) -> {
-            if (value.after().isEmpty() && !key.equals(FLOOR) && !key.equals(FORMAT)) {
+            if (value.after().isEmpty() && !key.equals(FLOOR)) {
                 register(key).replace(value.before());
             }
         });

@@ -12,7 +12,6 @@ import dev.carabiner.internal.ports.LiveMembers;
 import dev.carabiner.internal.ports.RingView;
 import dev.carabiner.ring.RingHash;
 import io.vertx.core.Future;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,8 +29,6 @@ public final class SimMembers {
     private final SimHints hints;
     private final SimRegister register;
     private final List<SimMember> members = new ArrayList<>();
-    /** Members that start before this time are of the release before. */
-    private final Duration upgrade;
 
     private LongSupplier registerBytes = () -> 0;
     private boolean spreadsLocks;
@@ -42,21 +39,14 @@ public final class SimMembers {
     private Optional<SimGroup> group = Optional.empty();
 
     /** One life of a member. */
-    public record SimMember(
-            String name, String id, SimContext context, Membership membership, Future<Void> joined, int format) {
+    public record SimMember(String name, String id, SimContext context, Membership membership, Future<Void> joined) {
         public RingView view() {
             return membership.view();
         }
     }
 
     public SimMembers(long seed) {
-        this(seed, Duration.ofSeconds(seed % 3 == 0 ? seed % 40 : 0));
-    }
-
-    /** @param upgrade members that start before this time are of the release before */
-    public SimMembers(long seed, Duration upgrade) {
         this.scheduler = new SimScheduler(seed);
-        this.upgrade = upgrade;
         this.spreadsLocks = seed % 3 == 0;
         this.network = new SimNetwork(scheduler);
         this.engine = new SimEngine(scheduler, network);
@@ -120,14 +110,6 @@ public final class SimMembers {
         drift = bound;
     }
 
-    /**
-     * Whether a member is of the release before, and all others went over to a newer format while
-     * it was paused or cut off. It has to be replaced, and serves no client until then.
-     */
-    public boolean isLeftBehind(SimMember member) {
-        return members.stream().anyMatch(other -> other.view().format() > member.format());
-    }
-
     /** Lets this size of the registers decide whether shards are spread. Call this before the first member starts. */
     public void registerBytes(LongSupplier bytes) {
         registerBytes = bytes;
@@ -163,8 +145,7 @@ public final class SimMembers {
 
     /** Settings with few virtual nodes, because a simulation draws thousands of rings. */
     public static MembershipSettings settings() {
-        MembershipSettings usual = MembershipSettings.of(RingHash.XXH3, 8, 1);
-        return usual.with(usual.nameWait(), Duration.ofSeconds(5), false);
+        return MembershipSettings.of(RingHash.XXH3, 8, 1);
     }
 
     /** Starts a new life under this name. */
@@ -187,8 +168,7 @@ public final class SimMembers {
     SimMember start(String name, MembershipSettings settings, SimContext context, Optional<SimJournal> journal) {
         String id = context.name();
         LiveMembers seen = engine.join(id, context);
-        int format = journal.isEmpty() && scheduler.elapsed().compareTo(upgrade) < 0 ? Format.OLDEST : Format.NEWEST;
-        group.ifPresent(here -> here.join(id, context, journal, format));
+        group.ifPresent(here -> here.join(id, context, journal));
         LiveMembers live = group.map(here -> here.liveMembers(id, engine, () -> registerBytes.getAsLong()))
                 .orElseGet(() -> ledByTheFirst(id, seen));
         Member self = new Member(
@@ -201,19 +181,19 @@ public final class SimMembers {
                 Optional.empty(),
                 context.wallMillis() / 1000,
                 0,
-                format,
+                Format.NEWEST,
                 "simulated",
                 true,
                 true);
         Membership membership = new Membership(
                 self,
-                settings.with(settings.nameWait(), settings.formatDelay(), spreadsLocks),
+                settings.with(settings.nameWait(), spreadsLocks),
                 new MembershipPorts(register.port(id, context), context, context, live, hints.port(id)));
         engine.onChange(id, membership::membersChanged);
         group.ifPresent(here -> here.node(id).onChange(membership::membersChanged));
         membership.onChange(this::countPlacement);
         hints.listen(id, membership::hint);
-        SimMember member = new SimMember(name, id, context, membership, membership.start(), self.format());
+        SimMember member = new SimMember(name, id, context, membership, membership.start());
         members.add(member);
         return member;
     }

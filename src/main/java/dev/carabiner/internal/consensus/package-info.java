@@ -60,9 +60,6 @@
  *   <li>After an outage of durable voters, no call is served before the token floor is raised and,
  *       with more than one voter, a timeline has begun ({@code OutageRecovery}).
  *   <li>A message reaches only the seat for which it was meant.
- *   <li>A new kind of packet is sent when all connected members know its format. A new kind of
- *       entry has to wait until the ring has that format, because a voter that is away reads it
- *       later.
  * </ul>
  */
 @NullMarked

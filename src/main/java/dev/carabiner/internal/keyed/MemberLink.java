@@ -147,8 +147,8 @@ final class MemberLink implements BulkBus.Receiver {
         }
 
         @Override
-        public void request(KeyedFrames.Tag tag, String address, KeyedEnvelope envelope, KeyedContent content) {
-            inbox.deliver(address, new KeyedDelivery(envelope, content, new WayBack(from, tag), codecs));
+        public void request(long number, String address, KeyedEnvelope envelope, KeyedContent content) {
+            inbox.deliver(address, new KeyedDelivery(envelope, content, new WayBack(from, number), codecs));
         }
 
         @Override
@@ -171,16 +171,16 @@ final class MemberLink implements BulkBus.Receiver {
     /** Responds to a message of another member. */
     private final class WayBack implements ReturnPath {
         private final String to;
-        private final KeyedFrames.Tag tag;
+        private final long number;
 
-        WayBack(String to, KeyedFrames.Tag tag) {
+        WayBack(String to, long number) {
             this.to = to;
-            this.tag = tag;
+            this.number = number;
         }
 
         @Override
         public void reply(KeyedContent response) {
-            Buffer message = KeyedFrames.reply(tag, response);
+            Buffer message = KeyedFrames.reply(number, response);
             if (message.length() > MESSAGE_LIMIT) {
                 fail(
                         ErrorCode.TOO_LARGE.status(),
@@ -192,7 +192,7 @@ final class MemberLink implements BulkBus.Receiver {
 
         @Override
         public void fail(int code, @Nullable String text) {
-            send(KeyedFrames.failure(tag, code, text));
+            send(KeyedFrames.failure(number, code, text));
         }
 
         /** Sends a response. If the queue is too full, tries to send a short failure instead. */
@@ -212,7 +212,7 @@ final class MemberLink implements BulkBus.Receiver {
         private Buffer lost() {
             OperationFailure lost = KeyedRefusals.unknown(
                     "the message was delivered, but the send queue for its reply was full", ringVersion.getAsLong());
-            return KeyedFrames.failure(tag, KeyedRefusals.codeOf(lost), KeyedRefusals.textOf(lost));
+            return KeyedFrames.failure(number, KeyedRefusals.codeOf(lost), KeyedRefusals.textOf(lost));
         }
     }
 

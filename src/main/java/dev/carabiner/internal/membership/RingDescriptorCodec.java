@@ -79,7 +79,7 @@ final class RingDescriptorCodec {
         Object format = json.getValue("format");
         if (!(format instanceof Integer known) || known < Format.OLDEST_STORED || known > Format.NEWEST) {
             throw new RingDescriptorException("format of the ring: " + format + " (expected: "
-                    + Format.rangeFrom(Format.OLDEST_STORED)
+                    + Format.readable()
                     + "; the running members use a release that is too far from this one)");
         }
         RingDescriptorFields fields = new RingDescriptorFields("", json, DESCRIPTOR);

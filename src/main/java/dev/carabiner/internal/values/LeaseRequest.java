@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
  * @param metadata a JSON object as text, stored unchanged
  * @param subject the subject of the caller; empty if callers are not authenticated
  * @param otherLimits whether the request may share a semaphore with requests that have another
- *     limit; since format 5
+ *     limit
  */
 public record LeaseRequest(
         LeaseKey key,

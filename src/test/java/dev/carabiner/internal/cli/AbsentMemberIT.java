@@ -5,9 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.carabiner.DurableNodes;
 import dev.carabiner.StandingLease;
 import dev.carabiner.cluster.TestCluster;
-import dev.carabiner.internal.consensus.host.DataDirectory;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -70,22 +67,9 @@ final class AbsentMemberIT {
         }
     }
 
-    /** Starts all members, and waits until their journals have the format of the cluster. */
-    private void start(DurableNodes nodes) throws InterruptedException {
+    private static void start(DurableNodes nodes) throws InterruptedException {
         nodes.start(0, 1, 2);
         nodes.awaitWhole();
-        for (int i = 0; i < DurableNodes.COUNT; i++) {
-            Path directory = folder.resolve("n" + i);
-            TestCluster.awaitUntil("the format in " + directory, () -> hasFormat(directory));
-        }
-    }
-
-    private static boolean hasFormat(Path directory) {
-        try {
-            return DataDirectory.read(directory).format().isPresent();
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
     }
 
     private Path journal(int member) {

@@ -2,7 +2,6 @@ package dev.carabiner.internal.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.consensus.group.QuorumLossPolicy;
 import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.packets.PacketCodec;
@@ -57,14 +56,14 @@ class ConsensusTest {
     private void hears(String from, boolean committed) {
         Packet.Announcement news =
                 new Packet.Announcement(GENERATION, committed, "a", VotingStatus.ELIGIBLE, false, true, 0, Map.of());
-        member.receive(from, PacketCodec.encode(news, Format.NEWEST));
+        member.receive(from, PacketCodec.encode(news));
         time.pass(Duration.ofMillis(300));
     }
 
     private void answers(OperationResult answer) {
         Packet.Call last = calls.get(calls.size() - 1);
         assertThat(last.operation()).isEqualTo(new Operation.Forget("d"));
-        member.receive("a", PacketCodec.encode(new Packet.Reply(last.id(), answer), Format.NEWEST));
+        member.receive("a", PacketCodec.encode(new Packet.Reply(last.id(), answer)));
         time.pass(Duration.ofMillis(300));
     }
 
@@ -87,9 +86,7 @@ class ConsensusTest {
     void leave_whileACountMayBeSentAgain_keepsItsResultUntilThen() {
         hears("a", true);
         Future<Long> counted = member.count("c", OptionalLong.empty(), 1);
-        member.receive(
-                "a",
-                PacketCodec.encode(new Packet.Reply(calls.get(0).id(), new OperationResult.Unknown()), Format.NEWEST));
+        member.receive("a", PacketCodec.encode(new Packet.Reply(calls.get(0).id(), new OperationResult.Unknown())));
 
         Future<Void> left = member.leave();
         hears("a", true);
@@ -98,7 +95,7 @@ class ConsensusTest {
         assertThat(member.count("c", OptionalLong.empty(), 1).cause()).hasMessageContaining("nothing was changed");
         OperationResult one = new OperationResult.Applied(
                 new Version(1, 7), Version.NONE, Optional.of(ConsensusTestCluster.number(1)));
-        member.receive("a", PacketCodec.encode(new Packet.Reply(calls.get(1).id(), one), Format.NEWEST));
+        member.receive("a", PacketCodec.encode(new Packet.Reply(calls.get(1).id(), one)));
         hears("a", true);
         answers(one);
         assertThat(counted.result()).isEqualTo(1);

@@ -2,7 +2,6 @@ package dev.carabiner.internal.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.consensus.journal.InstantDisk;
 import dev.carabiner.internal.consensus.journal.JournalListener;
 import dev.carabiner.internal.consensus.packets.Packet;
@@ -71,8 +70,6 @@ public final class ConsensusTestCluster {
     /** Whether members form a group without an operator. */
     boolean mayForm = true;
 
-    /** The newest format that all members know. */
-    int format = Format.NEWEST;
     /** The names of the members that are not named after their directories. Set one before the start. */
     final Map<String, String> names = new HashMap<>();
 
@@ -126,19 +123,9 @@ public final class ConsensusTestCluster {
         ScriptedBus bus = new ScriptedBus((to, message) -> transmit(id, VoterIds.directoryOf(to), message.copy()));
         OpenContacts contacts = new OpenContacts() {
             @Override
-            public int format() {
-                return format;
-            }
-
-            @Override
-            public int writtenFormat() {
+            public Optional<Location> locationOf(String other) {
                 time.pauseMillis(pauseMillis);
                 pauseMillis = 0;
-                return format;
-            }
-
-            @Override
-            public Optional<Location> locationOf(String other) {
                 return VoterIds.nameOf(other)
                         .filter(name -> other.equals(voter(id)) || connected().contains(other))
                         .map(name -> new Location(name, "", ""));

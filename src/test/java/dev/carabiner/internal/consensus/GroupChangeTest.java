@@ -3,7 +3,6 @@ package dev.carabiner.internal.consensus;
 import static dev.carabiner.internal.consensus.ConsensusTestCluster.number;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.packets.PacketCodec;
 import dev.carabiner.internal.consensus.packets.VotingStatus;
@@ -201,7 +200,7 @@ class GroupChangeTest {
         cluster.pass(LONG);
         assertThat(cluster.member("a").beginAnew(cluster.voter("a"))).isEmpty();
 
-        cluster.member("a").receive(cluster.voter("d"), PacketCodec.encode(stale, Format.NEWEST));
+        cluster.member("a").receive(cluster.voter("d"), PacketCodec.encode(stale));
         cluster.pass(LONG);
 
         assertThat(cluster.read("d")).contains(number(6));

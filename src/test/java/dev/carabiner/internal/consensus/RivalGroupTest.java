@@ -3,7 +3,6 @@ package dev.carabiner.internal.consensus;
 import static dev.carabiner.internal.consensus.ConsensusTestCluster.number;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.consensus.group.RivalCheck;
 import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.packets.PacketCodec;
@@ -38,7 +37,7 @@ class RivalGroupTest {
     private static void hear(Consensus member, String from, Generation generation, String leader) {
         Packet.Announcement news =
                 new Packet.Announcement(generation, true, leader, VotingStatus.ELIGIBLE, false, true, 2, Map.of());
-        member.receive(from, PacketCodec.encode(news, Format.NEWEST));
+        member.receive(from, PacketCodec.encode(news));
     }
 
     @Test

@@ -2,7 +2,6 @@ package dev.carabiner.internal.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.consensus.group.StateTransfer;
 import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.packets.PacketCodec;
@@ -67,7 +66,7 @@ class StateTransferTest {
         transfer.onRequest("b", (Packet.StateRequest) sent.remove());
         while (true) {
             Packet.Piece piece = (Packet.Piece) sent.remove();
-            assertThat(PacketCodec.encode(piece, Format.NEWEST).length()).isLessThan(1_100);
+            assertThat(PacketCodec.encode(piece).length()).isLessThan(1_100);
             time.passMillis(1_000);
             transfer.request("c", GENERATION);
             assertThat(transfer.onPiece("c", piece)).isEmpty();

@@ -48,8 +48,8 @@ final class KeyedFramesTest {
         private @Nullable KeyedContent content;
 
         @Override
-        public void request(KeyedFrames.Tag tag, String address, KeyedEnvelope came, KeyedContent with) {
-            text = "request " + tag.number() + " in " + tag.format() + " " + address;
+        public void request(long number, String address, KeyedEnvelope came, KeyedContent with) {
+            text = "request " + number + " " + address;
             envelope = came;
             content = with;
         }
@@ -70,10 +70,6 @@ final class KeyedFramesTest {
         }
     }
 
-    private static KeyedFrames.Tag tag(long number) {
-        return new KeyedFrames.Tag(number, Format.NEWEST);
-    }
-
     private Read read(Buffer message) {
         Read read = new Read();
         KeyedFrames.read(message, codecs, read);
@@ -82,27 +78,22 @@ final class KeyedFramesTest {
 
     /** As a member reads it that got it from one that had passed it on. */
     private KeyedContent carried(@Nullable Object body, DeliveryOptions options) {
-        KeyedContent first = read(KeyedFrames.reply(tag(1), KeyedContent.of(codecs, body, options)))
+        KeyedContent first = read(KeyedFrames.reply(1, KeyedContent.of(codecs, body, options)))
                 .content();
-        return read(KeyedFrames.reply(tag(1), first)).content();
+        return read(KeyedFrames.reply(1, first)).content();
     }
 
     @Test
     void frames_ofAllKinds_areReadAsWritten() {
         DeliveryOptions options = new DeliveryOptions().addHeader("trace", "7").addHeader("trace", "8");
-        Read request = read(KeyedFrames.request(tag(3), "address", ENVELOPE, KeyedContent.of(codecs, "body", options)));
+        Read request = read(KeyedFrames.request(3, "address", ENVELOPE, KeyedContent.of(codecs, "body", options)));
 
-        assertThat(request.text).isEqualTo("request 3 in " + Format.NEWEST + " address");
+        assertThat(request.text).isEqualTo("request 3 address");
         assertThat(request.envelope).isEqualTo(ENVELOPE);
         assertThat(request.content().body()).isEqualTo("body");
         assertThat(request.content().headers().getAll("Trace")).containsExactly("7", "8");
-        KeyedFrames.Tag old = new KeyedFrames.Tag(9, Format.OLDEST);
-        Read older = read(KeyedFrames.request(old, "address", ENVELOPE, KeyedContent.of(codecs, "body", options)));
-        assertThat(older.text).isEqualTo("request 9 in " + Format.OLDEST + " address");
-        assertThat(older.envelope).isEqualTo(ENVELOPE);
-        assertThat(older.content().body()).isEqualTo("body");
-        assertThat(read(KeyedFrames.failure(tag(4), -503, "why")).text).isEqualTo("failure 4 -503 why");
-        assertThat(read(KeyedFrames.failure(tag(5), 500, null)).text).isEqualTo("failure 5 500 null");
+        assertThat(read(KeyedFrames.failure(4, -503, "why")).text).isEqualTo("failure 4 -503 why");
+        assertThat(read(KeyedFrames.failure(5, 500, null)).text).isEqualTo("failure 5 500 null");
     }
 
     @Test
@@ -195,7 +186,7 @@ final class KeyedFramesTest {
 
     @Test
     void body_thatCannotBeDecoded_throwsOnlyWhenAskedFor() {
-        Buffer message = BinaryWriter.marked(Format.NEWEST, 20)
+        Buffer message = BinaryWriter.marked(20)
                 .tag(2)
                 .number(1)
                 .tag(codecs.of(new JsonObject(), null).systemCodecID())
@@ -211,7 +202,7 @@ final class KeyedFramesTest {
     @Test
     void read_ofAnythingElse_isRefusedInOneForm() {
         Random random = new Random(1);
-        Buffer good = KeyedFrames.request(tag(3), "address", ENVELOPE, KeyedContent.of(codecs, "body", PLAIN));
+        Buffer good = KeyedFrames.request(3, "address", ENVELOPE, KeyedContent.of(codecs, "body", PLAIN));
         int refused = 0;
         for (int i = 0; i < 20_000; i++) {
             Buffer bad = good.getBuffer(0, random.nextInt(good.length()));

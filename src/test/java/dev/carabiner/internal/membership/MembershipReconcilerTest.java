@@ -40,7 +40,7 @@ class MembershipReconcilerTest {
     @Test
     void firstWrite_ofANewGroup_hasTheTimeOfItsBirthAsVersion() {
         groupBornMillis = 1_800_000_000_000L;
-        RingDescriptor copyOfASurvivor = UNWRITTEN.next(Format.NEWEST, groupBornMillis - 60_000, "c", List.of());
+        RingDescriptor copyOfASurvivor = UNWRITTEN.next(groupBornMillis - 60_000, "c", List.of());
         for (RingDescriptor found : List.of(UNWRITTEN, copyOfASurvivor)) {
             assertWrites(plan(found, DesiredMembership.ACTIVE), next -> {
                 assertThat(next.version()).isEqualTo(groupBornMillis);
@@ -53,7 +53,7 @@ class MembershipReconcilerTest {
     void laterWrite_ofAGroup_raisesTheVersionByOne() {
         groupBornMillis = 5_000;
         assertWrites(
-                plan(UNWRITTEN.next(Format.NEWEST, 5_000, "c", List.of()), DesiredMembership.ACTIVE),
+                plan(UNWRITTEN.next(5_000, "c", List.of()), DesiredMembership.ACTIVE),
                 next -> assertThat(next.version()).isEqualTo(5_001));
     }
 
@@ -134,13 +134,25 @@ class MembershipReconcilerTest {
 
     @Test
     void otherSettings_areRefusedNamingKeyAndBothValues() {
-        RingDescriptor md5 = RingDescriptor.unwritten(RingHash.MD5, 8).next(Format.NEWEST, 1, "c", List.of());
+        RingDescriptor md5 = RingDescriptor.unwritten(RingHash.MD5, 8).next(1, "c", List.of());
         assertThat(plan(md5, DesiredMembership.ACTIVE))
                 .isEqualTo(new MembershipAction.Refused("ring.hash: xxh3 (expected: md5, as in the running cluster)"));
-        RingDescriptor many = RingDescriptor.unwritten(RingHash.XXH3, 256).next(Format.NEWEST, 1, "c", List.of());
+        RingDescriptor many = RingDescriptor.unwritten(RingHash.XXH3, 256).next(1, "c", List.of());
         assertThat(plan(many, DesiredMembership.ACTIVE))
                 .isEqualTo(new MembershipAction.Refused(
                         "ring.virtualNodes: 8 (expected: 256, as in the running cluster)"));
+    }
+
+    @Test
+    void ring_storedInAnOlderFormat_isWrittenAgain() {
+        RingDescriptor settled = standing(life("self", "s1", MemberState.ACTIVE, 1));
+        RingDescriptor stored = RingDescriptorCodec.decode(
+                settled.toBuffer().toJsonObject().put("format", 4).toBuffer());
+
+        assertSettled(plan(settled, DesiredMembership.ACTIVE));
+        assertWrites(
+                plan(stored, DesiredMembership.ACTIVE),
+                next -> assertThat(next.format()).isEqualTo(Format.NEWEST));
     }
 
     @Test
@@ -149,13 +161,11 @@ class MembershipReconcilerTest {
         long now = clock.wallMillis();
         // The clock covers what only others have seen. If it is behind, the view still moves on.
         Map.of(8L, now, now + 8, now + 9).forEach((lost, expected) -> {
-            RingDescriptor seen = found.next(Format.NEWEST, lost, "lost", List.of());
-            assertWrites(
-                    reconciler().plan(found, seen, DesiredMembership.ACTIVE, liveness, Format.NEWEST, "commit"),
-                    next -> {
-                        assertThat(next.version()).isEqualTo(expected);
-                        assertThat(next.members()).isEqualTo(found.members());
-                    });
+            RingDescriptor seen = found.next(lost, "lost", List.of());
+            assertWrites(reconciler().plan(found, seen, DesiredMembership.ACTIVE, liveness, "commit"), next -> {
+                assertThat(next.version()).isEqualTo(expected);
+                assertThat(next.members()).isEqualTo(found.members());
+            });
         });
     }
 
@@ -181,10 +191,10 @@ class MembershipReconcilerTest {
         MembershipReconciler rules =
                 new MembershipReconciler(keyless, SETTINGS, new NextVersion(Set::of, clock), placement);
         RingDescriptor found = UNWRITTEN
-                .next(Format.NEWEST, 1, "c1", List.of(life("self", "s1", MemberState.ACTIVE, 1)))
+                .next(1, "c1", List.of(life("self", "s1", MemberState.ACTIVE, 1)))
                 .withLockOwner(Optional.of("s1"), 0);
 
-        assertWrites(rules.plan(found, found, DesiredMembership.ACTIVE, liveness, Format.NEWEST, "commit"), next -> {
+        assertWrites(rules.plan(found, found, DesiredMembership.ACTIVE, liveness, "commit"), next -> {
             assertThat(RingDescriptor.from(next.toBuffer())).isEqualTo(next);
             assertThat(next.spreadParts()).isEqualTo(1);
             assertThat(next.ringMembers()).isEmpty();
@@ -209,7 +219,7 @@ class MembershipReconcilerTest {
     }
 
     private MembershipAction plan(RingDescriptor found, DesiredMembership goal) {
-        return reconciler().plan(found, found, goal, liveness, Format.NEWEST, "commit");
+        return reconciler().plan(found, found, goal, liveness, "commit");
     }
 
     private static void assertSettled(MembershipAction plan) {
@@ -224,7 +234,7 @@ class MembershipReconcilerTest {
     }
 
     private static RingDescriptor standing(Member... members) {
-        return UNWRITTEN.next(Format.NEWEST, 1, "c1", List.of(members));
+        return UNWRITTEN.next(1, "c1", List.of(members));
     }
 
     private static Member life(String name, String id, MemberState state, long incarnation) {

@@ -196,12 +196,6 @@ class MembershipSimulationTest {
         }
 
         private boolean agreed() {
-            // An operator replaces members of the release before that the others have left behind.
-            List<SimMember> old = running.stream().filter(cluster::isLeftBehind).toList();
-            old.forEach(member -> {
-                end(member);
-                start(member.name());
-            });
             List<SimRegister.Write> writes = cluster.register().writes();
             // Check the cheap conditions first, because this runs after every event.
             if (writes.isEmpty()

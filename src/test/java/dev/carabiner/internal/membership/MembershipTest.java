@@ -509,8 +509,7 @@ class MembershipTest {
         cluster.register().replace(Buffer.buffer("{\"format\": 99}"));
         SimMember other = cluster.start("n1");
         scheduler.runFor(LATER);
-        assertThat(other.joined().cause())
-                .hasMessageContainingAll("format", "99", "expected: " + Format.rangeFrom(Format.OLDEST_STORED));
+        assertThat(other.joined().cause()).hasMessageContainingAll("format", "99", "expected: " + Format.readable());
         assertThat(members.get(0).view().version()).isEqualTo(1);
         assertThat(members.get(0).membership().refresh().isComplete()).isFalse();
         cluster.register().replace(Objects.requireNonNull(written));

@@ -163,7 +163,7 @@ class MembershipVerticleIT {
                 true,
                 true);
         MembershipSettings usual = MembershipSettings.of(RingHash.XXH3, 8, 1);
-        MembershipSettings settings = usual.with(nameWait, usual.formatDelay(), false);
+        MembershipSettings settings = usual.with(nameWait, false);
         return new MembershipVerticle(
                 self, settings, register(), new SystemTicker(), new VertxTimers(vertx), () -> Set.copyOf(live));
     }

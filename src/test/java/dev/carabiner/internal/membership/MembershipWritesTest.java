@@ -52,10 +52,10 @@ final class MembershipWritesTest {
     private Future<Boolean> takeLocksOf(MemberState owner) {
         Member self = member("a", MemberState.ACTIVE);
         RingDescriptor before = RingDescriptor.unwritten(RingHash.XXH3, 8)
-                .next(4, 1, "c1", List.of(self, member("b", MemberState.ACTIVE)))
+                .next(1, "c1", List.of(self, member("b", MemberState.ACTIVE)))
                 .withLockOwner(Optional.of("b"), 0);
         RingDescriptor after =
-                before.next(4, 2, "c2", List.of(self, member("b", owner))).withLockOwner(Optional.of("a"), 0);
+                before.next(2, "c2", List.of(self, member("b", owner))).withLockOwner(Optional.of("a"), 0);
         return writes.write(new MembershipReads.Reading(before.toBuffer(), before), after.toBuffer(), after);
     }
 

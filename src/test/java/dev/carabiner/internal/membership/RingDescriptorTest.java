@@ -38,8 +38,8 @@ class RingDescriptorTest {
                 true,
                 true);
         RingDescriptor descriptor = UNWRITTEN
-                .next(Format.NEWEST, 1, "c1", List.of(member("b", MemberState.LEAVING), full))
-                .next(Format.NEWEST, 2, "c2", List.of(full));
+                .next(1, "c1", List.of(member("b", MemberState.LEAVING), full))
+                .next(2, "c2", List.of(full));
         assertThat(RingDescriptor.from(descriptor.toBuffer())).isEqualTo(descriptor);
         assertThat(descriptor.history())
                 .extracting(RingDescriptor.Past::version)
@@ -71,7 +71,7 @@ class RingDescriptorTest {
                             true));
                 }
             }
-            descriptor = descriptor.next(Format.NEWEST, version, "c" + version, members);
+            descriptor = descriptor.next(version, "c" + version, members);
             assertThat(RingDescriptor.from(descriptor.toBuffer())).isEqualTo(descriptor);
         }
         assertThat(descriptor.history()).hasSize(RingDescriptor.MAX_HISTORY);
@@ -87,11 +87,11 @@ class RingDescriptorTest {
         for (int i = 0; i < 100; i++) {
             members.add(member("member-" + i, MemberState.ACTIVE));
         }
-        RingDescriptor descriptor = UNWRITTEN.next(Format.NEWEST, 1, "c1", members);
+        RingDescriptor descriptor = UNWRITTEN.next(1, "c1", members);
         int alone = descriptor.toBuffer().length();
         for (int version = 2; version <= 40; version++) {
             members.set(0, member("member-0", version % 2 == 0 ? MemberState.LEAVING : MemberState.ACTIVE));
-            descriptor = descriptor.next(Format.NEWEST, version, "c" + version, members);
+            descriptor = descriptor.next(version, "c" + version, members);
         }
         assertThat(descriptor.toBuffer().length()).isLessThan(alone + RingDescriptor.MAX_HISTORY * 150);
     }
@@ -99,7 +99,6 @@ class RingDescriptorTest {
     @Test
     void draw_takesActiveMembersOnly() {
         RingDescriptor descriptor = UNWRITTEN.next(
-                Format.NEWEST,
                 1,
                 "c",
                 List.of(
@@ -112,9 +111,9 @@ class RingDescriptorTest {
 
     @Test
     void rolledBackFrom_anOlderOrAnotherValueOfTheSameVersion() {
-        RingDescriptor one = UNWRITTEN.next(Format.NEWEST, 1, "one", List.of());
-        RingDescriptor two = one.next(Format.NEWEST, 2, "two", List.of());
-        RingDescriptor otherTwo = one.next(Format.NEWEST, 2, "other", List.of());
+        RingDescriptor one = UNWRITTEN.next(1, "one", List.of());
+        RingDescriptor two = one.next(2, "two", List.of());
+        RingDescriptor otherTwo = one.next(2, "other", List.of());
         assertThat(one.rolledBackFrom(two)).isTrue();
         assertThat(two.rolledBackFrom(otherTwo)).isTrue();
         assertThat(two.rolledBackFrom(two)).isFalse();
@@ -123,14 +122,13 @@ class RingDescriptorTest {
 
     @Test
     void next_afterARollBack_remembersOnlyWhatCameBefore() {
-        RingDescriptor lost =
-                UNWRITTEN.next(Format.NEWEST, 1, "one", List.of()).next(Format.NEWEST, 9, "nine", List.of());
+        RingDescriptor lost = UNWRITTEN.next(1, "one", List.of()).next(9, "nine", List.of());
         assertThat(lost.history()).extracting(RingDescriptor.Past::version).containsExactly(1L);
     }
 
     @Test
     void from_otherFormat_isRefusedAsWhatItIs() {
-        String expected = " (expected: " + Format.rangeFrom(Format.OLDEST_STORED) + ";";
+        String expected = " (expected: " + Format.readable() + ";";
         assertRefused(json -> json.put("format", 99).put("novelty", true), "format of the ring: 99" + expected);
         assertRefused(json -> json.remove("format"), "format of the ring: null" + expected);
         assertRefused(json -> json.put("format", "x"), "format of the ring: x" + expected);
@@ -171,9 +169,8 @@ class RingDescriptorTest {
     }
 
     private static void assertRefused(Consumer<JsonObject> damage, String message) {
-        RingDescriptor sound = UNWRITTEN
-                .next(Format.NEWEST, 1, "c1", List.of())
-                .next(Format.NEWEST, 2, "c2", List.of(member("a", MemberState.ACTIVE)));
+        RingDescriptor sound =
+                UNWRITTEN.next(1, "c1", List.of()).next(2, "c2", List.of(member("a", MemberState.ACTIVE)));
         JsonObject json = new JsonObject(sound.toBuffer());
         damage.accept(json);
         assertThatThrownBy(() -> RingDescriptor.from(json.toBuffer()))
@@ -198,7 +195,7 @@ class RingDescriptorTest {
     void lockOwner_isWrittenOnlyIfThereIsOne_andMustBeActive() {
         Member active = member("a", MemberState.ACTIVE);
         Member leaving = member("b", MemberState.LEAVING);
-        RingDescriptor spread = UNWRITTEN.next(Format.NEWEST, 1, "c1", List.of(active, leaving));
+        RingDescriptor spread = UNWRITTEN.next(1, "c1", List.of(active, leaving));
         RingDescriptor gathered = spread.withLockOwner(Optional.of(active.id()), 0);
 
         assertThat(RingDescriptor.from(gathered.toBuffer())).isEqualTo(gathered);

@@ -73,7 +73,7 @@ class MeshDecodingTest {
 
         assertThat(HELLO.refusal(later))
                 .isEqualTo(Optional.of("format of messages: " + HELLO.formats()
-                        + " here, 98 to 99 there (expected: one in common; upgrade members one release at a time)"));
+                        + " here, 98 to 99 there (expected: one in common; stop all members to change the format)"));
     }
 
     @Test

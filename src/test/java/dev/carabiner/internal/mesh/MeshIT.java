@@ -295,21 +295,16 @@ class MeshIT {
     }
 
     @Test
-    void format_isTheNewestThatAllConnectedMembersKnow() throws Exception {
+    void member_thatAlsoKnowsAnOlderFormat_isConnected() throws Exception {
         MeshEnd a = member("a");
-        assertThat(a.run(a.mesh()::format)).isEqualTo(Format.NEWEST);
-        Hello.Formats before = new Hello.Formats(Format.OLDEST, Format.OLDEST);
-        Hello old = new Hello(before, "test", "old", "old", 1, AGREED, Map.of());
+        Hello.Formats both = new Hello.Formats(Format.NEWEST - 1, Format.NEWEST);
+        Hello old = new Hello(both, "test", "old", "old", 1, AGREED, Map.of());
 
         NetSocket socket = socket(a);
         TestCluster.await(socket.write(
                 Frames.of(Frames.HELLO, old.toBuffer()).appendBuffer(Frames.of(Frames.WELCOME, Buffer.buffer()))));
 
         awaitConnected(a, "old");
-        assertThat(a.run(a.mesh()::format)).isEqualTo(Format.OLDEST);
-        TestCluster.await(socket.close());
-        awaitConnected(a);
-        assertThat(a.run(a.mesh()::format)).isEqualTo(Format.NEWEST);
     }
 
     private NetSocket socket(MeshEnd end) {

@@ -1,6 +1,5 @@
 package dev.carabiner.internal.mesh;
 
-import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.settings.ParsedOptions;
 import dev.carabiner.sim.SimBus;
 import dev.carabiner.sim.SimContext;
@@ -198,11 +197,6 @@ public final class SimMeshAccess implements MeshAccess {
     }
 
     @Override
-    public int format() {
-        return Format.NEWEST;
-    }
-
-    @Override
     public boolean send(String memberId, Traffic traffic, Buffer message) {
         SimMeshAccess peer = peers.get(memberId);
         if (peer == null) {
@@ -252,11 +246,6 @@ public final class SimMeshAccess implements MeshAccess {
     @Override
     public Optional<String> unknownPeer() {
         return seeds.unknownPeer();
-    }
-
-    @Override
-    public Optional<String> outdatedMember() {
-        return refused.olderThan(hello.formats());
     }
 
     /** The heartbeats of one connection. */

@@ -2,7 +2,6 @@ package dev.carabiner.internal.ports;
 
 import dev.carabiner.Member;
 import dev.carabiner.MemberState;
-import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.ring.HashRing;
 import dev.carabiner.ring.RingHash;
 import dev.carabiner.ring.RingMember;
@@ -32,7 +31,7 @@ public final class ManualRing implements SharedRing {
         others.forEach(id -> members.add(member(id, MemberState.LEAVING)));
         HashRing ring = HashRing.of(
                 RingHash.XXH3, 64, owners.stream().map(RingMember::of).toList());
-        return new RingView(version, Format.NEWEST, members, ring);
+        return new RingView(version, members, ring);
     }
 
     /** A view in which {@code owner} owns everything. Of the two others, only one is leaving. */
@@ -40,7 +39,7 @@ public final class ManualRing implements SharedRing {
         RingView without = viewOf(version, List.of(owner), List.of(leaving));
         List<Member> members = new ArrayList<>(without.members());
         members.add(member(staying, MemberState.ACTIVE));
-        return new RingView(version, Format.NEWEST, members, without.ring());
+        return new RingView(version, members, without.ring());
     }
 
     private static Member member(String id, MemberState state) {

@@ -1,7 +1,6 @@
 package dev.carabiner.sim.consensus;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.consensus.host.SimDataDirectory;
 import dev.carabiner.internal.consensus.host.SimHost;
 import dev.carabiner.internal.consensus.host.SimHost.Settings;
@@ -13,9 +12,7 @@ import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
 import dev.carabiner.internal.consensus.state.OperationResult;
 import dev.carabiner.internal.consensus.state.Version;
-import dev.carabiner.internal.mesh.Hello;
 import dev.carabiner.internal.mesh.SimAddresses;
-import dev.carabiner.internal.mesh.SimMeshAccess;
 import dev.carabiner.sim.SimContext;
 import dev.carabiner.sim.SimDisk;
 import dev.carabiner.sim.SimEngine;
@@ -94,14 +91,6 @@ final class FormingHosts implements ConsensusListener {
             var _ = member.start(new ConsensusEnvironment(context, context, random, LogLimits.DEFAULT, this));
         });
         return member;
-    }
-
-    /** Starts the mesh of a release that has no format in common with this one. */
-    void startOutdated(int host, Settings settings) {
-        Hello.Formats formats = new Hello.Formats(Format.OLDEST - 1, Format.OLDEST - 1);
-        Hello hello = new Hello(
-                formats, settings.options().cluster().name(), SimHost.name(host), id(host), 0, Map.of(), Map.of());
-        var _ = new SimMeshAccess(addresses, process(host), hello, settings.options());
     }
 
     private SimContext process(int host) {

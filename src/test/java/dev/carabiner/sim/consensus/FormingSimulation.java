@@ -55,7 +55,6 @@ final class FormingSimulation {
             FormingSimulation::rejectTheSpares,
             FormingSimulation::rejectAVoter,
             FormingSimulation::startWithOtherSettings,
-            FormingSimulation::startBesideAnOldRelease,
             FormingSimulation::restartBesideTheLastVoter,
             FormingSimulation::returnToTheLastVoter,
             FormingSimulation::stallTheLastVoter,
@@ -214,12 +213,6 @@ final class FormingSimulation {
         Settings settings = forming(0);
         formAlone(settings);
         startRefused(variant ? settings.with("cluster.name", "other") : settings.with("locks.shards", 16));
-    }
-
-    private void startBesideAnOldRelease() {
-        hosts.startOutdated(0, listing(THREE, 0));
-        hosts.start(1, nonVoter(THREE, 0, 1));
-        startRefused(forming(0, 1));
     }
 
     private void restartBesideTheLastVoter() {

@@ -1,6 +1,5 @@
 package dev.carabiner.sim.locks;
 
-import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.lock.messages.MemberMessage;
 import dev.carabiner.internal.lock.messages.MemberMessageCodec;
 import dev.carabiner.internal.lock.rules.AttemptId;
@@ -122,7 +121,6 @@ final class ScriptedHistory {
 
     private void deliver(String from, String to, MemberMessage message) {
         pass(Duration.ofMillis(1));
-        history.sent(from, to, MemberMessageCodec.encode(message, Format.NEWEST))
-                .run();
+        history.sent(from, to, MemberMessageCodec.encode(message)).run();
     }
 }

@@ -77,7 +77,7 @@ final class CommitMutants {
                     "A write that was not answered may never be applied.",
                     edit(COMMIT, "later(this::attempt);", """
                             ShardState hoped = content.withCommitId(attempts.iterator().next());
-                            outcome.complete(Optional.of(StoredShard.snapshot(hoped, dev.carabiner.internal.base.binary.Format.NEWEST)));""")),
+                            outcome.complete(Optional.of(StoredShard.snapshot(hoped)));""")),
             Mutant.of(
                     "another member's value is a success",
                     "Only our own commit id says that it was our write.",

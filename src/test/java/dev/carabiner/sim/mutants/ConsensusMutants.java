@@ -26,11 +26,6 @@ final class ConsensusMutants {
                             ".filter(voters -> livenessCheck.isComplete(reachableOthers(voters), nowNanos))",
                             "")),
             Mutant.of(
-                    "members write a newer format at once",
-                    "An old member that was restarted can come back.",
-                    failing("CommonFormatTest#format_ifAnOldMemberComesBackInTime_staysAndTheDelayBeginsAnew"),
-                    edit("CommonFormat", ">= delay.toNanos()", ">= 0")),
-            Mutant.of(
                     "any value is extended",
                     "A value is extended only if it still has the expected version.",
                     failing("VersionedRegisterTest#extend_anotherValueThanTheExpectedOne_changesNothing"),

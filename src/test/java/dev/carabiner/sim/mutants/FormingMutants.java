@@ -16,10 +16,6 @@ final class FormingMutants {
                     "That peer may have a group.",
                     edit("BootstrapPolicy", "ids.knowsAllConnected() &&", "")),
             Mutant.of(
-                    "a member beside an old release stores a group",
-                    "Its start is about to fail.",
-                    edit("BootstrapPolicy", "mesh.outdatedMember().isPresent()", "false")),
-            Mutant.of(
                     "a member with other settings stores a group",
                     "Its start is about to fail.",
                     edit("BootstrapPolicy", "!mesh.discoveredMembers().isEmpty()", "false")),

@@ -42,11 +42,6 @@ final class OutageMutants {
                             "present.numberAt(environment.ticker().wallMillis())",
                             "present.number() + 1")),
             Mutant.of(
-                    "restore: the journal forgets the format",
-                    "The first leader cannot read it from the registers.",
-                    failing("JournalContentTest#format_ofTheCluster_survivesARestart"),
-                    edit("JournalStorage", "this.format = content.format();", "this.format = OptionalInt.empty();")),
-            Mutant.of(
                     "restore: a single voter begins a timeline",
                     "Its old copy would win over the group that has grown.",
                     failing("RestoreTest#oldCopy_ofASingleVoter_doesNotWinOverTheGroupThatHasGrown"),

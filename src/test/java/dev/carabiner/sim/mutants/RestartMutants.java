@@ -84,7 +84,7 @@ final class RestartMutants {
                     "a journal gives way without a trace",
                     "The state that gives way is kept.",
                     failing("OrderlyRestartTest#journal_thatGivesWayToMembersWhoRememberNothing_isKept"),
-                    edit("Consensus", "storage.setAside();", "false;")),
+                    edit("Consensus", "stored = storage.keepSuperseded();", "stored = false;")),
             Mutant.of(
                     "a survivor that begins anew counts as gone",
                     "No empty group forms beside the member that has gone on with the state.",

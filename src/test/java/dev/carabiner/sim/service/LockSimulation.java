@@ -203,13 +203,13 @@ final class LockSimulation {
             await("the start of all members", end, this::allRun);
         }
         for (LockName lock : SimulationClient.LOCKS) {
-            for (SimulationNode node : serving()) {
+            for (SimulationNode node : cluster.running()) {
                 Probe probe = new Probe(node, new LeaseKey(lock, new LeaseId("probe")));
                 probe.ask();
                 await(
                         "an answer for " + lock + " from " + node,
                         end,
-                        () -> probe.answered || !serving().contains(node));
+                        () -> probe.answered || !cluster.running().contains(node));
             }
         }
     }
@@ -259,18 +259,8 @@ final class LockSimulation {
 
     private boolean isAtRest(List<LeaseKey> kept) {
         return clients.stream().allMatch(SimulationClient::isIdle)
-                && serving().stream().allMatch(node -> node.underWay() == 0)
+                && cluster.running().stream().allMatch(node -> node.underWay() == 0)
                 && kept.containsAll(leases());
-    }
-
-    /**
-     * The members that can take part, as those of an old release cannot once all others
-     * have gone on.
-     */
-    private List<SimulationNode> serving() {
-        return cluster.running().stream()
-                .filter(node -> !cluster.members().isLeftBehind(node.member()))
-                .toList();
     }
 
     private List<LeaseKey> leases() {
@@ -294,7 +284,7 @@ final class LockSimulation {
                         .map(SimulationClient::name)
                         .toList()
                 + ", busy members "
-                + serving().stream()
+                + cluster.running().stream()
                         .filter(node -> node.underWay() > 0)
                         .map(SimulationNode::unrest)
                         .toList();
@@ -315,7 +305,7 @@ final class LockSimulation {
             checks.add(new IdleLockCheck(
                     profile.clientsOnly() ? 0 : calmNanos,
                     profile.clientsOnly() ? Duration.ofSeconds(1) : Duration.ofSeconds(5),
-                    serving().stream().map(SimulationNode::id).collect(Collectors.toSet())));
+                    cluster.running().stream().map(SimulationNode::id).collect(Collectors.toSet())));
         }
         if (!profile.has(Fault.SHORT_MEMORY)) {
             checks.add(new EndedCheck());

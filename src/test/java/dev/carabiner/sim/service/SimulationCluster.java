@@ -53,7 +53,7 @@ final class SimulationCluster {
 
     /** @param seed of all that happens */
     SimulationCluster(long seed, SimulationProfile profile) {
-        this.members = new SimMembers(seed, Duration.ofSeconds(seed % 7 == 0 ? seed % 40 : 0));
+        this.members = new SimMembers(seed);
         this.bus = profile.connections()
                 ? SimBus.onConnections(members.network())
                 : SimBus.ofSingleMessages(members.network());

@@ -450,10 +450,6 @@ final class SimulationStorm {
         if (profile.consensus()) {
             group().refreshLookups();
         }
-        // An operator replaces members of the release before that the others have left behind.
-        cluster.running().stream()
-                .filter(node -> cluster.members().isLeftBehind(node.member()))
-                .forEach(this::crash);
         for (int i = 0; i < profile.members(); i++) {
             startIfMissing("n" + i);
         }

@@ -80,7 +80,7 @@ final class SpreadCluster {
     }
 
     SpreadCluster(long seed) {
-        this.members = new SimMembers(seed, Duration.ZERO);
+        this.members = new SimMembers(seed);
         this.scheduler = members.scheduler();
         this.bus = SimBus.onConnections(members.network());
         members.drift(0.004);

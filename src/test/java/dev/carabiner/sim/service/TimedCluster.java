@@ -59,7 +59,7 @@ final class TimedCluster {
     }
 
     TimedCluster(long seed, int shards, boolean durable, int listed, LockLimits limits) {
-        this.members = new SimMembers(seed, Duration.ZERO);
+        this.members = new SimMembers(seed);
         this.scheduler = members.scheduler();
         this.settings = new LockSettings(
                 shards, true, durable, Duration.ofSeconds(1), Duration.ZERO, limits, 100_000, Long.MAX_VALUE, 0);

@@ -229,11 +229,6 @@ public final class DataDirectory implements DirectoryAccess {
         return name;
     }
 
-    /** Whether the member has been part of a cluster with this directory. */
-    public boolean resumes() {
-        return resumes;
-    }
-
     /** Returns the id of this directory, which lasts as long as its journal. */
     public String id() {
         return id;

@@ -10,7 +10,7 @@ public enum VotingStatus {
     PREPARING_TO_LEAVE(2),
     /** It no longer needs the registers, and shuts down as soon as it has no seat. */
     LEAVING(3),
-    /** It shuts down, but keeps its seat in its journal if a quorum stays. Since format 5. */
+    /** It shuts down, but keeps its seat in its journal if a quorum stays. */
     STOPPING(4);
 
     private final int code;

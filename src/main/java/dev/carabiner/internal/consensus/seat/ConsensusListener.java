@@ -26,40 +26,4 @@ public interface ConsensusListener {
 
     /** A member has applied a log entry. If this method throws, the state machine fails. */
     default void onApplied(String member, Version at, Operation operation, OperationResult result) {}
-
-    /** Returns a listener that passes each event to this one, and then to {@code next}. */
-    default ConsensusListener andThen(ConsensusListener next) {
-        ConsensusListener first = this;
-        return new ConsensusListener() {
-            @Override
-            public void onGeneration(String member, Generation generation, Object registers) {
-                first.onGeneration(member, generation, registers);
-                next.onGeneration(member, generation, registers);
-            }
-
-            @Override
-            public void onElected(String member, Generation generation, int term) {
-                first.onElected(member, generation, term);
-                next.onElected(member, generation, term);
-            }
-
-            @Override
-            public void onLeave(String member, Generation generation) {
-                first.onLeave(member, generation);
-                next.onLeave(member, generation);
-            }
-
-            @Override
-            public void onFork(String member, Generation lost) {
-                first.onFork(member, lost);
-                next.onFork(member, lost);
-            }
-
-            @Override
-            public void onApplied(String member, Version at, Operation operation, OperationResult result) {
-                first.onApplied(member, at, operation, result);
-                next.onApplied(member, at, operation, result);
-            }
-        };
-    }
 }

@@ -49,7 +49,7 @@ public sealed interface Operation {
      * @param member the id of the requesting member
      * @param number of the operation, among those of this member
      * @param lowestOpen the lowest number that the member may still retry; it acknowledges all below
-     * @param sparse whether a counter at zero takes no room, and the limits of format 5 apply
+     * @param sparse whether a counter at zero takes no room. False only in entries stored before format 5
      */
     record Count(
             String counter,
@@ -69,8 +69,8 @@ public sealed interface Operation {
      *
      * @param voters of the next generation; none: the group ends, and its members join another one
      * @param preferredLeader the preferred leader of the next generation; empty if there is none
-     * @param absent replaces {@link GroupRegisters#absentVoters}, if present. Since format 6
-     * @param timeline that begins with the next generation, if one does. Since format 6
+     * @param absent replaces {@link GroupRegisters#absentVoters}, if present
+     * @param timeline that begins with the next generation, if one does
      */
     record Seal(List<String> voters, String preferredLeader, Optional<List<String>> absent, Optional<Timeline> timeline)
             implements Operation {
@@ -79,7 +79,7 @@ public sealed interface Operation {
             absent = absent.map(List::copyOf);
         }
 
-        /** A seal that every format knows. */
+        /** A seal that keeps the absent voters and the timeline. */
         public Seal(List<String> voters, String preferredLeader) {
             this(voters, preferredLeader, Optional.empty(), Optional.empty());
         }

@@ -29,11 +29,9 @@ final class BinaryCommands {
     private static final int NAMES = 11;
     private static final int CLOSE = 12;
 
-    // From format 4 on.
     private static final int RELEASE_AFTER = 13;
     private static final int DOWNGRADE = 14;
 
-    // From format 5 on.
     private static final int RENEW_ALL = 15;
 
     private BinaryCommands() {}

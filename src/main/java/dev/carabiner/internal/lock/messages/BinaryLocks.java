@@ -34,7 +34,7 @@ final class BinaryLocks {
         writeMode(out, request.mode());
         if (request.mode() == LockMode.PERMIT) {
             if (request.otherLimits()) {
-                out.number(0); // From format 5 on. No request is for 0 permits.
+                out.number(0); // No request is for 0 permits.
             }
             out.number(request.permits()).number(request.limit());
         }
@@ -60,7 +60,7 @@ final class BinaryLocks {
             // A minimum hold (below) is never 0, so a second 0 marks a checkpoint and a hold.
             out.number(0).number(0).number(lease.checkpointMillis()).number(lease.minimumHoldMillis());
         } else if (lease.isInMinimumHold()) {
-            // From format 4 on. No token is 0, so a 0 in its place marks a minimum hold.
+            // No token is 0, so a 0 in its place marks a minimum hold.
             out.number(0).number(lease.minimumHoldMillis());
         }
         // 0 means the time to live of the request, which few renewals exceed.

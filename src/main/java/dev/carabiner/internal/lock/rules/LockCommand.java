@@ -68,7 +68,7 @@ public sealed interface LockCommand {
             AttemptId origin, LeaseKey key, Optional<FencingToken> token, OptionalLong ttlMillis, Principal principal)
             implements OfLease, Renewal {}
 
-    /** Renews several leases of the shard, each as {@link Renew} would. Needs format 5. */
+    /** Renews several leases of the shard, each as {@link Renew} would. */
     record RenewAll(AttemptId origin, List<GrantId> grants, Principal principal) implements Renewal {
         public RenewAll {
             grants = List.copyOf(grants);
@@ -112,7 +112,7 @@ public sealed interface LockCommand {
             implements OfLease {}
 
     /**
-     * Releases a lease with a minimum hold, during which it still blocks its lock. Needs format 4.
+     * Releases a lease with a minimum hold, during which it still blocks its lock.
      *
      * @param token the grant to release; empty for the newest of that lease id
      * @param afterMillis the minimum hold; at least 1
@@ -128,7 +128,7 @@ public sealed interface LockCommand {
     }
 
     /**
-     * Turns an exclusive lease into a shared one, with the same token and deadline. Needs format 4.
+     * Turns an exclusive lease into a shared one, with the same token and deadline.
      *
      * @param token the grant to change; empty for the newest of that lease id
      */

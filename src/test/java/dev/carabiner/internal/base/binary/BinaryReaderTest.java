@@ -29,14 +29,12 @@ final class BinaryReaderTest {
     @Test
     void id_ofAMember_comesBackAndIsShortIfItIsAUuid() {
         String uuid = "0d9e1c64-7a67-4f0e-9d8c-3a6ad1f0a7b2";
-        for (int format = Format.OLDEST; format <= Format.NEWEST; format++) {
-            for (String id : List.of("", "n0#1", uuid, uuid.toUpperCase(Locale.ROOT), "1-2-3-4-5", uuid + "x")) {
-                BinaryReader in =
-                        new BinaryReader(BinaryWriter.in(format, 10).id(id).toBuffer());
-                in.readFormat("id");
-                assertThat(in.id()).isEqualTo(id);
-                in.end();
-            }
+        for (String id : List.of("", "n0#1", uuid, uuid.toUpperCase(Locale.ROOT), "1-2-3-4-5", uuid + "x")) {
+            BinaryReader in =
+                    new BinaryReader(BinaryWriter.in(Format.NEWEST, 10).id(id).toBuffer());
+            in.readFormat("id");
+            assertThat(in.id()).isEqualTo(id);
+            in.end();
         }
         assertThat(BinaryWriter.in(Format.NEWEST, 10).id(uuid).toBuffer().length())
                 .isEqualTo(18);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.base.binary.BinaryReader;
 import dev.carabiner.internal.base.binary.BinaryWriter;
+import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.consensus.host.ProductionTokens;
 import dev.carabiner.internal.consensus.state.Operation;
 import dev.carabiner.internal.consensus.state.OperationCodec;
@@ -43,9 +44,10 @@ final class OperationBatcherTest {
         return Optional.of("leader");
     }
 
-    private static Buffer shard(int format, long lastToken) {
+    private static Buffer shard(long lastToken) {
         return ShardStateCodec.encode(
-                new ShardState(1, Optional.of("m1"), "m1:1", new FencingToken(lastToken), Map.of(), Map.of()), format);
+                new ShardState(1, Optional.of("m1"), "m1:1", new FencingToken(lastToken), Map.of(), Map.of()),
+                Format.NEWEST);
     }
 
     private Register register(int shard) {
@@ -60,20 +62,20 @@ final class OperationBatcherTest {
     }
 
     /** Returns three registers that have written the token 2. */
-    private List<Register> shards(int format) {
+    private List<Register> shards() {
         List<Register> shards = IntStream.range(0, 3).mapToObj(this::register).toList();
         assertThat(results(shards.stream()
-                        .map(one -> one.compareAndSet(null, shard(format, 1)))
+                        .map(one -> one.compareAndSet(null, shard(1)))
                         .toList()))
                 .containsOnly(true);
-        assertThat(results(write(shards, format, 2))).containsOnly(true);
+        assertThat(results(write(shards, 2))).containsOnly(true);
         entries.clear();
         return shards;
     }
 
-    private static List<Future<Boolean>> write(List<Register> shards, int format, long token) {
+    private static List<Future<Boolean>> write(List<Register> shards, long token) {
         return shards.stream()
-                .map(one -> one.compareAndSet(shard(format, token - 1), shard(format, token)))
+                .map(one -> one.compareAndSet(shard(token - 1), shard(token)))
                 .toList();
     }
 
@@ -85,49 +87,41 @@ final class OperationBatcherTest {
 
     @Test
     void writesAndReads_ofOneTurn_takeOneEntryEach() {
-        List<Register> shards = shards(4);
+        List<Register> shards = shards();
 
-        assertThat(results(write(shards, 4, 3))).containsOnly(true);
-        assertThat(results(shards.stream().map(Register::read).toList())).containsOnly(shard(4, 3));
+        assertThat(results(write(shards, 3))).containsOnly(true);
+        assertThat(results(shards.stream().map(Register::read).toList())).containsOnly(shard(3));
 
         assertThat(entries).hasSize(2).allMatch(Operation.Batch.class::isInstance);
     }
 
     @Test
-    void shards_ofFormat3_getNoEntryThatAnOldMemberCannotRead() {
-        assertThat(results(write(shards(3), 3, 3))).containsOnly(true);
-
-        assertThat(entries).hasSize(3).allMatch(Operation.Write.class::isInstance);
-    }
-
-    @Test
     void write_ofALostShard_failsNoOther() {
-        List<Register> shards = shards(4);
-        assertThat(results(List.of(register(1).compareAndSet(shard(4, 2), shard(4, 9)))))
+        List<Register> shards = shards();
+        assertThat(results(List.of(register(1).compareAndSet(shard(2), shard(9)))))
                 .containsOnly(true);
 
-        assertThat(results(write(shards, 4, 3))).containsExactly(true, false, true);
+        assertThat(results(write(shards, 3))).containsExactly(true, false, true);
     }
 
     @Test
     void read_ofALostShard_showsTheOtherValue() {
-        List<Register> shards = shards(4);
-        assertThat(results(List.of(register(1).compareAndSet(shard(4, 2), shard(4, 9)))))
+        List<Register> shards = shards();
+        assertThat(results(List.of(register(1).compareAndSet(shard(2), shard(9)))))
                 .containsOnly(true);
 
-        assertThat(results(shards.stream().map(Register::read).toList()))
-                .containsExactly(shard(4, 2), shard(4, 9), shard(4, 2));
+        assertThat(results(shards.stream().map(Register::read).toList())).containsExactly(shard(2), shard(9), shard(2));
     }
 
     @Test
     void answer_thatIsLost_repeatsTheReadsAndNotTheWrites() {
-        List<Register> shards = shards(4);
+        List<Register> shards = shards();
         answersToLose = 1;
-        assertThat(results(shards.stream().map(Register::read).toList())).containsOnly(shard(4, 2));
+        assertThat(results(shards.stream().map(Register::read).toList())).containsOnly(shard(2));
         entries.clear();
 
         answersToLose = 1;
-        List<Future<Boolean>> written = write(shards, 4, 3);
+        List<Future<Boolean>> written = write(shards, 3);
         time.passMillis(3_000);
 
         assertThat(written).allMatch(Future::failed);

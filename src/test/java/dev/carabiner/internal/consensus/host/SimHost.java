@@ -79,22 +79,11 @@ public final class SimHost {
             String name,
             Settings settings,
             Optional<SimDataDirectory> directory) {
-        this(addresses, context, name, settings, directory, Format.NEWEST);
-    }
-
-    /** @param format the newest that this process knows */
-    public SimHost(
-            SimAddresses addresses,
-            SimContext context,
-            String name,
-            Settings settings,
-            Optional<SimDataDirectory> directory,
-            int format) {
         ParsedOptions options = settings.options();
         Map<String, String> shared =
                 Map.of("locks.shards", Integer.toString(options.locks().shards()));
         Hello hello = new Hello(
-                new Hello.Formats(Format.OLDEST, format),
+                new Hello.Formats(Format.NEWEST, Format.NEWEST),
                 options.cluster().name(),
                 name,
                 context.name(),

@@ -3,7 +3,6 @@ package dev.carabiner.internal.consensus.leader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.consensus.packets.Packet;
-import dev.carabiner.internal.consensus.packets.Vitals;
 import dev.carabiner.internal.consensus.packets.VotingStatus;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.voters.MemberLiveness;
@@ -23,7 +22,6 @@ class SlowVotersTest {
     private static final int REACHED = 5;
 
     private final List<String> sentTo = new ArrayList<>();
-    private final int format = Vitals.FIRST_FORMAT;
     private long nowNanos;
     private final SlowVoters voters = new SlowVoters(
             "a",
@@ -31,11 +29,6 @@ class SlowVotersTest {
                 @Override
                 public Collection<String> connected() {
                     return List.of("b", "c");
-                }
-
-                @Override
-                public int format() {
-                    return format;
                 }
             },
             (to, packet) -> sentTo.add(to));
@@ -53,7 +46,7 @@ class SlowVotersTest {
     }
 
     private boolean stepsDown(Generation generation, Duration lag) {
-        voters.tick(new Packet.Lag(lag, Duration.ZERO, false), format, nowNanos);
+        voters.tick(new Packet.Lag(lag, Duration.ZERO, false), nowNanos);
         return stepsDown(generation);
     }
 
@@ -83,7 +76,7 @@ class SlowVotersTest {
     @Test
     void leader_besideAVoterThatIsNeitherHealthyNorSlow_stays() {
         follow("b", "c");
-        voters.onReport("c", new Packet.DiskLag(SlowVoters.HEALTHY_LIMIT.toMillis()), nowNanos);
+        voters.onReport("c", new Packet.Lag(SlowVoters.HEALTHY_LIMIT, Duration.ZERO, false), nowNanos);
 
         assertThat(stepsDown(THREE, SLOW)).isFalse();
         assertThat(voters.isSlow("c")).isFalse();
@@ -127,37 +120,32 @@ class SlowVotersTest {
     }
 
     @Test
-    void starvedLeader_stepsDownOnlyAfterTheSwitch() {
+    void starvedLeader_stepsDown() {
         Packet.Lag starved = new Packet.Lag(Duration.ZERO, SLOW, false);
         follow("b", "c");
 
-        voters.tick(starved, Vitals.FIRST_FORMAT - 1, nowNanos);
-        assertThat(stepsDown(THREE)).isFalse();
-        assertThat(sentTo).isEmpty();
-
-        voters.tick(starved, Vitals.FIRST_FORMAT, nowNanos);
+        voters.tick(starved, nowNanos);
         assertThat(stepsDown(THREE)).isTrue();
     }
 
     @Test
     void report_thatIsNotRepeated_isForgotten() {
-        voters.onReport("b", new Packet.DiskLag(SLOW.toMillis()), nowNanos);
+        voters.onReport("b", new Packet.Lag(SLOW, Duration.ZERO, false), nowNanos);
         assertThat(voters.isSlow("b")).isTrue();
 
         voters.tick(
                 new Packet.Lag(Duration.ZERO, Duration.ZERO, false),
-                format,
                 nowNanos + MemberLiveness.SILENCE_TIMEOUT.toNanos());
         assertThat(voters.isSlow("b")).isFalse();
     }
 
     @Test
     void lag_isSentOnlyIfItIsUnhealthy() {
-        voters.tick(new Packet.Lag(SlowVoters.HEALTHY_LIMIT.minusMillis(1), Duration.ZERO, false), format, nowNanos);
+        voters.tick(new Packet.Lag(SlowVoters.HEALTHY_LIMIT.minusMillis(1), Duration.ZERO, false), nowNanos);
 
         assertThat(sentTo).isEmpty();
 
-        voters.tick(new Packet.Lag(SlowVoters.HEALTHY_LIMIT, Duration.ZERO, false), format, nowNanos);
+        voters.tick(new Packet.Lag(SlowVoters.HEALTHY_LIMIT, Duration.ZERO, false), nowNanos);
         assertThat(sentTo).containsExactly("b", "c");
     }
 }

@@ -55,7 +55,6 @@ class PacketCodecTest {
             new Packet.ProposalAccepted("1/a"),
             new Packet.Ping(5),
             new Packet.Pong(5),
-            new Packet.DiskLag(1_200),
             new Packet.Lag(Duration.ofMillis(1), Duration.ofMillis(2), true),
             new Packet.Probe(5),
             new Packet.ProbeReply(
@@ -101,10 +100,7 @@ class PacketCodecTest {
     @Test
     void packets_ofAllKinds_comeBack() {
         for (Packet packet : PACKETS) {
-            for (int format = Format.OLDEST; format <= Format.NEWEST; format++) {
-                assertThat(PacketCodec.decode("a", PacketCodec.encode(packet, format)))
-                        .isEqualTo(packet);
-            }
+            assertThat(PacketCodec.decode("a", PacketCodec.encode(packet))).isEqualTo(packet);
         }
     }
 
@@ -113,24 +109,30 @@ class PacketCodecTest {
         Packet.Announcement news = new Packet.Announcement(
                 GENERATION, true, "b", VotingStatus.ELIGIBLE, false, true, 3, Map.of("b", "n1"));
 
-        assertThat(PacketCodec.decode("a", PacketCodec.encode(news, Format.OLDEST)))
-                .isEqualTo(news);
+        assertThat(PacketCodec.decode("a", PacketCodec.encode(news))).isEqualTo(news);
+    }
+
+    /** A member that knows formats 6 and 7 may send either mark. The packets have the same form. */
+    @Test
+    void packet_markedWithFormat6_isRead() {
+        Buffer marked = PacketCodec.encode(PACKETS.get(0)).setUnsignedByte(0, (short) (0x80 + 6));
+
+        assertThat(PacketCodec.decode("a", marked)).isEqualTo(PACKETS.get(0));
     }
 
     @Test
     void packet_ofAFormatThatIsTooNew_isRefusedByItsNumber() {
-        Buffer next = PacketCodec.encode(PACKETS.get(0), Format.NEWEST + 1);
+        Buffer next = PacketCodec.encode(PACKETS.get(0)).setUnsignedByte(0, (short) (0x80 + Format.NEWEST + 1));
 
         assertThatThrownBy(() -> PacketCodec.decode("a", next))
-                .hasMessage("packet format: " + (Format.NEWEST + 1) + " (expected: " + Format.rangeFrom(Format.OLDEST)
-                        + ")");
+                .hasMessage("packet format: " + (Format.NEWEST + 1) + " (expected: " + Format.readable() + ")");
     }
 
     @Test
     void append_thatWasSent_comesBackWithItsEntries() {
         Packet.Raft sent = append(3);
 
-        Packet.Raft read = (Packet.Raft) PacketCodec.decode("a", PacketCodec.encode(sent, Format.NEWEST));
+        Packet.Raft read = (Packet.Raft) PacketCodec.decode("a", PacketCodec.encode(sent));
 
         assertThat(read.message()).hasToString(sent.message().toString());
         assertThat(((AppendEntriesRequest) read.message()).getLogEntries()).hasSize(3);
@@ -150,7 +152,7 @@ class PacketCodecTest {
         Random random = new Random(1);
         for (int i = 0; i < 20_000; i++) {
             Packet packet = i % 3 == 0 ? append(2) : PACKETS.get(i % PACKETS.size());
-            Buffer damaged = Garbled.of(random, PacketCodec.encode(packet, Format.NEWEST));
+            Buffer damaged = Garbled.of(random, PacketCodec.encode(packet));
             Throwable failure = catchThrowable(() -> {
                 var _ = PacketCodec.decode("a", damaged);
             });

@@ -78,14 +78,6 @@ class JournalContentTest {
     }
 
     @Test
-    void format_ofTheCluster_survivesARestart() {
-        open(JournalContent.none(), LogLimits.DEFAULT).storeFormat(7);
-        scheduler.runFor(Duration.ofSeconds(1));
-
-        assertThat(open(stored(), LogLimits.DEFAULT).format()).isEqualTo(7);
-    }
-
-    @Test
     void file_ofASeatThatNeverCommits_staysBounded() {
         SeatState seat = new SeatState(new Packet.Start(GENERATION, "", new Registers()));
         GenerationTracker generations = new GenerationTracker(HEAD.voter());

@@ -1,20 +1,9 @@
 package dev.carabiner.internal.consensus.voters;
 
-import dev.carabiner.internal.base.binary.Format;
 import java.util.Optional;
 
 /** Contacts that have found all others. Each may form a group, and none has ended. */
 public interface OpenContacts extends PeerConnections {
-    @Override
-    default int format() {
-        return Format.NEWEST;
-    }
-
-    @Override
-    default int writtenFormat() {
-        return format();
-    }
-
     @Override
     default void connect(String id) {}
 

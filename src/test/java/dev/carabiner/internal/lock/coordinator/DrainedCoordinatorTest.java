@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.Member;
-import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.lock.messages.MemberMessage;
 import dev.carabiner.internal.lock.messages.MemberMessage.Commands;
 import dev.carabiner.internal.lock.rules.LockCommand;
@@ -198,7 +197,7 @@ final class DrainedCoordinatorTest {
         RingView leaving = ManualRing.viewOf(2, List.of("m1"), List.of("m2", "m3"));
         List<Member> active =
                 ManualRing.viewOf(2, List.of("m1", "m2", "m3"), List.of()).members();
-        cluster.ring("m1", new RingView(2, Format.NEWEST, active, leaving.ring()));
+        cluster.ring("m1", new RingView(2, active, leaving.ring()));
         queue();
         cluster.kill("m2");
         cluster.ring(3, List.of("m1"), List.of("m3"));

@@ -2,7 +2,6 @@ package dev.carabiner.internal.lock.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.gateway.Chance;
 import dev.carabiner.internal.lock.messages.MemberMessage;
 import dev.carabiner.internal.lock.messages.MemberMessageCodec;
@@ -55,7 +54,7 @@ public final class HistoryNoise {
     }
 
     private static Buffer message(Buffer piece) {
-        return MemberMessageCodec.encode(new MemberMessage.HandedHistory(1, "leaver", 1, piece), Format.NEWEST);
+        return MemberMessageCodec.encode(new MemberMessage.HandedHistory(1, "leaver", 1, piece));
     }
 
     private static Buffer mangled(Chance chance, Buffer bytes) {

@@ -100,15 +100,13 @@ final class MemberMessageCodecTest {
     }
 
     private static void assertSame(MemberMessage message) {
-        for (int format = Format.OLDEST; format <= Format.NEWEST; format++) {
-            assertThat(MemberMessageCodec.decode(MemberMessageCodec.encode(message, format)))
-                    .isEqualTo(message);
-        }
+        assertThat(MemberMessageCodec.decode(MemberMessageCodec.encode(message)))
+                .isEqualTo(message);
     }
 
     @Property(tries = 60)
     void decode_everyTruncation_isRefused(@ForAll long seed, @ForAll @IntRange(max = 7) int kind) {
-        Buffer bytes = MemberMessageCodec.encode(message(new LockValues(seed), kind), Format.NEWEST);
+        Buffer bytes = MemberMessageCodec.encode(message(new LockValues(seed), kind));
         int step = Math.max(1, bytes.length() / 200);
         for (int length = 0; length < bytes.length(); length += step) {
             Buffer cut = bytes.getBuffer(0, length);
@@ -122,7 +120,7 @@ final class MemberMessageCodecTest {
         LockValues values = new LockValues(20_261_123);
         int read = 0;
         for (int i = 0; i < 50_000; i++) {
-            Buffer bytes = MemberMessageCodec.encode(message(values, i % 8), Format.NEWEST);
+            Buffer bytes = MemberMessageCodec.encode(message(values, i % 8));
             read += isRead(Garbled.of(values.random(), bytes)) ? 1 : 0;
         }
         assertThat(read).isBetween(1, 49_999);
@@ -140,7 +138,7 @@ final class MemberMessageCodecTest {
     void decode_unknownFormatOrKind_isRefusedByItsNumber() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> MemberMessageCodec.decode(Buffer.buffer(new byte[] {99, 1, 0})))
-                .withMessage("message format: 99 (expected: " + Format.rangeFrom(Format.OLDEST_STORED) + ")");
+                .withMessage("message format: 99 (expected: " + Format.readable() + ")");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> MemberMessageCodec.decode(Buffer.buffer(new byte[] {Format.NEWEST, 12, 0})))
                 .withMessage("message: 12 (expected: 1 to 11)");
@@ -153,7 +151,7 @@ final class MemberMessageCodecTest {
                 "coordinator",
                 1,
                 List.of(new MemberMessage.Commands.ShardCommand(0, LockCommand.Forget.coordinator("coordinator"))));
-        assertThatIllegalArgumentException().isThrownBy(() -> MemberMessageCodec.encode(ask, Format.NEWEST));
+        assertThatIllegalArgumentException().isThrownBy(() -> MemberMessageCodec.encode(ask));
     }
 
     @Test

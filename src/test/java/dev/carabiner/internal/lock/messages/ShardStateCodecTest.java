@@ -65,7 +65,7 @@ final class ShardStateCodecTest {
     void decode_unknownFormat_isRefusedByItsNumber() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> ShardStateCodec.decode(Buffer.buffer(new byte[] {99, 0, 0})))
-                .withMessage("shard format: 99 (expected: " + Format.rangeFrom(Format.OLDEST_STORED) + ")");
+                .withMessage("shard format: 99 (expected: " + Format.readable() + ")");
     }
 
     @Test

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import dev.carabiner.internal.base.binary.BinaryWriter;
-import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.lock.rules.HeldLease;
 import dev.carabiner.internal.lock.rules.LockValues;
 import dev.carabiner.internal.lock.rules.ShardState;
@@ -60,15 +59,14 @@ final class StoredShardTest {
     }
 
     @Property(tries = 300)
-    void extendedTo_manyChanges_readsBackAsTheLastState(
-            @ForAll long seed, @ForAll @IntRange(min = Format.OLDEST, max = Format.NEWEST) int format) {
+    void extendedTo_manyChanges_readsBackAsTheLastState(@ForAll long seed) {
         LockValues values = new LockValues(seed);
         ShardState state = owned(values);
-        StoredShard stored = StoredShard.snapshot(state, format);
+        StoredShard stored = StoredShard.snapshot(state);
         for (int i = 0; i < 20; i++) {
             Set<GrantId> changed = new HashSet<>();
             ShardState next = mixed(state, owned(values), values, changed);
-            stored = stored.extendedTo(next, changed, format).orElseGet(() -> StoredShard.snapshot(next, format));
+            stored = stored.extendedTo(next, changed).orElseGet(() -> StoredShard.snapshot(next));
             state = next;
             assertThat(stored.state()).isEqualTo(state);
             assertThat(StoredShard.read(stored.bytes()).state()).isEqualTo(state);
@@ -126,27 +124,17 @@ final class StoredShardTest {
     @Test
     void extendedTo_manyTimes_writesTheWholeFromTimeToTime() {
         ShardState state = owned(new LockValues(1));
-        StoredShard whole = StoredShard.snapshot(state, Format.NEWEST);
+        StoredShard whole = StoredShard.snapshot(state);
         StoredShard stored = whole;
         int times = 0;
-        Optional<StoredShard> next = stored.extendedTo(state, Set.of(), Format.NEWEST);
+        Optional<StoredShard> next = stored.extendedTo(state, Set.of());
         while (next.isPresent()) {
             stored = next.get();
             times++;
-            next = stored.extendedTo(state, Set.of(), Format.NEWEST);
+            next = stored.extendedTo(state, Set.of());
         }
         assertThat(times).isGreaterThan(10);
         assertThat(stored.bytes().length()).isLessThan(2 * whole.bytes().length() + 1_100);
-    }
-
-    @Test
-    void extendedTo_anotherFormat_isEmpty() {
-        ShardState state = owned(new LockValues(1));
-        StoredShard old = StoredShard.snapshot(state, Format.OLDEST);
-
-        assertThat(old.extendedTo(state, Set.of(), Format.NEWEST)).isEmpty();
-        assertThat(StoredShard.snapshot(state, Format.NEWEST).extendedTo(state, Set.of(), Format.OLDEST))
-                .isEmpty();
     }
 
     @Test
@@ -165,9 +153,9 @@ final class StoredShardTest {
                 state.lastToken(),
                 Map.of(lock, state.leases().get(state.leases().lastKey())),
                 Map.of());
-        StoredShard stored = StoredShard.snapshot(state, Format.NEWEST);
+        StoredShard stored = StoredShard.snapshot(state);
         assertThatIllegalStateException()
-                .isThrownBy(() -> stored.extendedTo(unsound, Set.of(grant), Format.NEWEST))
+                .isThrownBy(() -> stored.extendedTo(unsound, Set.of(grant)))
                 .withMessage("shard state: a lease stands under its own lock");
     }
 }

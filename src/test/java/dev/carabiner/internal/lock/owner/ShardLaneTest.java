@@ -3,7 +3,6 @@ package dev.carabiner.internal.lock.owner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.Member;
-import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.lock.LockObserver;
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.LockSettings;
@@ -271,7 +270,7 @@ final class ShardLaneTest {
         RingView view = ManualRing.viewOf(2, List.of("m2"), List.of("m1"));
         List<Member> members = new ArrayList<>(view.members());
         members.addAll(ManualRing.viewOf(2, List.of("m3"), List.of()).members()); // Active, but owns nothing.
-        List.of("m1", "m2", "m3").forEach(id -> cluster.ring(id, new RingView(2, Format.NEWEST, members, view.ring())));
+        List.of("m1", "m2", "m3").forEach(id -> cluster.ring(id, new RingView(2, members, view.ring())));
         cluster.time.passMillis(70);
         cluster.kill("m3");
         cluster.ring(3, List.of("m2"), List.of("m1"));
@@ -830,8 +829,7 @@ final class ShardLaneTest {
         assertThat(sent).filteredOn(MemberMessage.HandOver.class::isInstance).hasSize(3);
         var get = new MemberMessage.Commands.ShardCommand(
                 7, new LockCommand.Get(new AttemptId("old", 1), LockTestCluster.LOCK));
-        successor.onMessage(
-                MemberMessageCodec.encode(new MemberMessage.Commands(2, "old", 1, List.of(get)), Format.NEWEST));
+        successor.onMessage(MemberMessageCodec.encode(new MemberMessage.Commands(2, "old", 1, List.of(get))));
         cluster.time.passMillis(200);
         assertThat(sent)
                 .filteredOn(MemberMessage.HandOver.class::isInstance)

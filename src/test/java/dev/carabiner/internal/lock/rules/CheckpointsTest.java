@@ -8,6 +8,7 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.lock.messages.ShardStateCodec;
 import dev.carabiner.internal.lock.messages.StoredTokens;
 import dev.carabiner.internal.values.LockName;
@@ -19,19 +20,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class CheckpointsTest {
-    private static ShardBench inFormat(int format, ShardBench bench) {
-        bench.soft().storedIn(format, bench.now().nanos());
+    private static ShardBench checkpointing(ShardBench bench) {
+        bench.soft().beginCheckpoints(bench.now().nanos());
         return bench;
     }
 
     private static ShardBench holding(long ttlMillis) {
-        ShardBench bench = inFormat(Checkpoints.FORMAT, ShardBench.open());
+        ShardBench bench = checkpointing(ShardBench.open());
         bench.say(tryFor(exclusive("a", ttlMillis)));
         return bench;
     }
 
     private static ShardBench crashed(ShardBench bench) {
-        return inFormat(Checkpoints.FORMAT, bench.crashTo("next"));
+        return checkpointing(bench.crashTo("next"));
     }
 
     private static long leftMillis(ShardBench bench) {
@@ -127,22 +128,12 @@ final class CheckpointsTest {
     }
 
     @Test
-    void olderFormat_getsNoCheckpoint_untilTheSwitch() {
-        ShardBench bench = inFormat(Checkpoints.FORMAT - 1, ShardBench.open());
-        bench.say(tryFor(exclusive("a", 600_000)));
-        assertThat(leftMillis(crashed(bench.run(ofSeconds(100))))).isEqualTo(600_000);
-
-        inFormat(Checkpoints.FORMAT, bench).run(ofSeconds(10));
-        assertThat(leftMillis(crashed(bench))).isEqualTo(490_100);
-    }
-
-    @Test
     void shard_withCheckpoints_isReadAsWritten() {
         ShardBench bench = holding(40_000);
         bench.say(keep("a", 28_000));
         bench.say(tryFor(exclusive(new LockName("other"), "b", 40_000)));
         ShardState state = bench.run(ofSeconds(25)).state();
-        Buffer bytes = ShardStateCodec.encode(state, Checkpoints.FORMAT);
+        Buffer bytes = ShardStateCodec.encode(state, Format.NEWEST);
 
         assertThat(state.leases().values())
                 .hasSize(2)

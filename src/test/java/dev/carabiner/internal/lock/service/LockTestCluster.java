@@ -3,7 +3,6 @@ package dev.carabiner.internal.lock.service;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
-import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.lock.LockObserver;
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.LockSettings;
@@ -122,7 +121,7 @@ public final class LockTestCluster {
     private void arrive(String to, MemberMessage message) {
         LockMember member = members.get(to);
         if (member != null) {
-            member.onMessage(MemberMessageCodec.encode(message, Format.NEWEST));
+            member.onMessage(MemberMessageCodec.encode(message));
         }
     }
 
