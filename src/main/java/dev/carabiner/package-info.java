@@ -3,9 +3,10 @@
  * it returns.
  *
  * <p>May use {@code entities.messaging}, {@code mapping}, {@code entities.typed}, {@code cluster},
- * {@code values}, {@code config}, {@code settings}, {@code ring}, {@code hazelcast}, {@code ports}, {@code gateway},
- * {@code gateway.http}, {@code gateway.server}, {@code holder}, {@code holder.recipes},
- * {@code observe}, {@code keyed}, {@code member}, {@code vertx} and {@code protocol}.
+ * {@code values}, {@code config}, {@code settings}, {@code ring}, {@code hazelcast}, {@code ports},
+ * {@code gateway}, {@code gateway.http}, {@code gateway.server}, {@code holder},
+ * {@code holder.recipes}, {@code observe}, {@code keyed}, {@code member}, {@code vertx} and
+ * {@code protocol}.
  *
  * <p>The package has two halves. Interfaces, values and failures, such as {@link Lease},
  * {@link Member} and {@link OperationFailure}, use nothing internal, so every other package may use

@@ -6,7 +6,6 @@ import com.hazelcast.core.HazelcastInstance;
 import dev.carabiner.client.ClientHealth;
 import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.hazelcast.HazelcastCluster;
-import dev.carabiner.internal.settings.ParsedOptions;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.EventBusOptions;
 
@@ -49,7 +48,7 @@ public final class CarabinerClusterManager extends HazelcastCluster {
 
     /** Uses only these settings. Ignores the environment and, with a warning, a {@code cluster.xml}. */
     public CarabinerClusterManager(CarabinerOptions options) {
-        super(ParsedOptions.of(options));
+        super(options);
     }
 
     /**
@@ -74,7 +73,7 @@ public final class CarabinerClusterManager extends HazelcastCluster {
 
     /** Uses a Hazelcast member that the application has started, with these settings of the lock service. */
     public CarabinerClusterManager(HazelcastInstance hazelcast, CarabinerOptions options) {
-        super(hazelcast, ParsedOptions.of(options));
+        super(hazelcast, options);
     }
 
     /**

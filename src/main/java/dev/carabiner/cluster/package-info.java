@@ -2,7 +2,7 @@
  * The cluster manager for applications that build their own clustered Vert.x:
  * {@link CarabinerClusterManager}.
  *
- * <p>May use {@code client}, {@code config}, {@code settings} and {@code hazelcast}, which has the implementation.
+ * <p>May use {@code client}, {@code config} and {@code hazelcast}, which has the implementation.
  */
 @NullMarked
 @CheckReturnValue

@@ -1,9 +1,9 @@
 /**
  * The command line. Each process runs one command.
  *
- * <p>May use {@code gateway}, {@code dev.carabiner}, {@code client}, {@code config}, {@code settings},
- * {@code base.text}, {@code ring}, {@code access}, {@code protocol}, {@code vertx},
- * {@code cli.terminal}, {@code cli.init}, {@code cli.log}, {@code cli.process},
+ * <p>May use {@code gateway}, {@code dev.carabiner}, {@code client}, {@code config},
+ * {@code settings}, {@code base.text}, {@code ring}, {@code access}, {@code protocol},
+ * {@code vertx}, {@code cli.terminal}, {@code cli.init}, {@code cli.log}, {@code cli.process},
  * {@code tools.demo}, {@code tools.conform}, {@code tools.conform.judge}, {@code consensus.state},
  * {@code consensus.storage}, {@code consensus.host}, {@code consensus.journal}, {@code holder} and
  * picocli.

@@ -2,9 +2,9 @@
  * Connects Vert.x with Hazelcast, which clusters the nodes and carries the event bus of the
  * application. No other package uses Hazelcast.
  *
- * <p>May use {@code config}, {@code settings}, {@code base.log}, {@code base.text}, {@code ports}, {@code client},
- * {@code remote}, {@code protocol},
- * {@code consensus.host}, {@code vertx}, {@code mesh}, {@code tls}, Vert.x and Hazelcast.
+ * <p>May use {@code config}, {@code settings}, {@code base.log}, {@code base.text}, {@code ports},
+ * {@code client}, {@code remote}, {@code protocol}, {@code consensus.host}, {@code vertx},
+ * {@code mesh}, {@code tls}, Vert.x and Hazelcast.
  *
  * <p>Entry classes: {@link HazelcastCluster}, which applications use as
  * {@code CarabinerClusterManager}, and {@link ClusterMember}, which the services of a member use.

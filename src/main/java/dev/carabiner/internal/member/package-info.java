@@ -2,7 +2,7 @@
  * A member as a whole: it joins, serves and leaves.
  *
  * <p>May use {@code entities.messaging}, {@code lock.diagnosis}, {@code entities},
- * {@code dev.carabiner}, {@code config}, {@code settings}, {@code ring}, {@code lock.rules}, {@code protocol},
+ * {@code dev.carabiner}, {@code settings}, {@code ring}, {@code lock.rules}, {@code protocol},
  * {@code access}, {@code holder}, {@code holder.scope}, {@code holder.lease}, {@code vertx},
  * {@code ports}, {@code membership}, {@code hazelcast}, {@code consensus.host}, {@code mesh},
  * {@code base.binary}, {@code base.trace}, {@code lock}, {@code lock.coordinator},

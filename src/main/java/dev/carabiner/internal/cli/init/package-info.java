@@ -1,7 +1,8 @@
 /**
  * Writes the files of a production cluster into an operator's folder, for the command {@code init}.
  *
- * <p>May use {@code tools.ca}, {@code protocol}, {@code config}, {@code settings}, {@code access} and {@code base.text}.
+ * <p>May use {@code tools.ca}, {@code protocol}, {@code config}, {@code settings}, {@code access}
+ * and {@code base.text}.
  *
  * <p>Entry class: {@link ClusterFolder}.
  *

@@ -1,7 +1,7 @@
 /**
  * The log of a process that runs a command.
  *
- * <p>May use {@code base.timing}, {@code base.log}, {@code config}, {@code settings}, {@code base.text},
+ * <p>May use {@code base.timing}, {@code base.log}, {@code settings}, {@code base.text},
  * {@code base.trace} and {@code cli.terminal}.
  *
  * <p>Entry class: {@link ProcessLog}.
