@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that packaging has not lost any required part of the shipped jar. */
 final class PackagedJarIT {
@@ -19,6 +21,18 @@ final class PackagedJarIT {
             try (InputStream entry = jar.getInputStream(jar.getEntry(name))) {
                 assertThat(new String(entry.readAllBytes(), StandardCharsets.UTF_8).strip())
                         .isEqualTo("dev.carabiner.internal.member.LazyLockProvider");
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"dev/carabiner/internal/cli/", "dev/carabiner/internal/tools/"})
+    void commandAndTools_areInTheProgram_andNotInTheLibrary(String folder) throws Exception {
+        try (JarFile program = new JarFile("target/carabiner.jar")) {
+            String version = program.getManifest().getMainAttributes().getValue("Implementation-Version");
+            try (JarFile library = new JarFile("target/carabiner-" + version + ".jar")) {
+                assertThat(program.stream()).anyMatch(entry -> entry.getName().startsWith(folder));
+                assertThat(library.stream()).noneMatch(entry -> entry.getName().startsWith(folder));
             }
         }
     }
