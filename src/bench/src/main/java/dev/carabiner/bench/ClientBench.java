@@ -18,9 +18,7 @@ record ClientBench(Stage stage) {
         play(order -> List.of(
                 side("Java client", Setup.CARABINER, order),
                 stage.clusters().side(Setup.REDISSON, order),
-                stage.clusters().side(Setup.REDISSON_REPLICA, order),
-                side("0.2.0, Java client", Setup.PREVIOUS, order),
-                side(Setup.BASELINE.label() + ", Java client", Setup.BASELINE, order)));
+                stage.clusters().side(Setup.REDISSON_REPLICA, order)));
     }
 
     void inProduction() throws InterruptedException {
@@ -76,17 +74,14 @@ record ClientBench(Stage stage) {
     }
 
     Side side(String name, Setup setup, JsonObject order) {
-        return side(name, setup, setup.client(), order);
+        return side(name, setup, Setup.CLIENT, order);
     }
 
     private Side side(String name, Setup setup, Setup callers, JsonObject order) {
         return new Side(name, slot -> {
             MeasuredCluster cluster = stage.clusters().started(setup);
             List<BenchProcess> all = new ArrayList<>(cluster.members());
-            List<String> urls = cluster.urls();
-            // The baseline's client stays at one member, so each time slot gives it the next one.
-            JsonObject addressed =
-                    order.copy().put("urls", String.join(",", urls)).put("url", urls.get(slot.number() % urls.size()));
+            JsonObject addressed = order.copy().put("urls", String.join(",", cluster.urls()));
             if (setup == Setup.PRODUCTION) {
                 addressed.mergeIn(stage.clusters().certificate().access());
             }

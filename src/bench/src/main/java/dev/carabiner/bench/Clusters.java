@@ -53,7 +53,7 @@ final class Clusters implements AutoCloseable {
             // Members with directories need twice as much: they wait for the disk, so their code
             // gets hot later.
             Duration whole = rounds.warmUp()
-                    .multipliedBy(setup.isCarabiner() && setup != Setup.BASELINE ? 2 : 1)
+                    .multipliedBy(setup.isCarabiner() ? 2 : 1)
                     .dividedBy(setup == Setup.REDISSON || setup == Setup.REDISSON_REPLICA ? 2 : 1);
             Duration part =
                     whole.dividedBy(mix.size()).dividedBy(cluster.members().size());

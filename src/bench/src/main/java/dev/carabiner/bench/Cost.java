@@ -157,7 +157,7 @@ final class Cost {
     private static List<ThreadUsage> threads(List<BenchProcess> processes, List<JsonObject> allocated) {
         return IntStream.range(0, processes.size())
                 .mapToObj(i -> ThreadUsage.of(
-                        processes.get(i).handle(), allocated.get(i).getJsonObject("byThread", new JsonObject())))
+                        processes.get(i).handle(), allocated.get(i).getJsonObject("byThread")))
                 .toList();
     }
 }

@@ -7,6 +7,7 @@ import dev.carabiner.bench.report.Figure;
 import dev.carabiner.bench.report.Place;
 import dev.carabiner.bench.report.Sample;
 import dev.carabiner.bench.report.Series;
+import dev.carabiner.bench.report.Values;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
@@ -28,11 +29,10 @@ record HotLockBench(Stage stage) {
     }
 
     void run() throws InterruptedException {
-        List<Series> results = play(new Contention(16, Duration.ZERO));
-        Series ours = results.get(0);
-        stage.compare(Aim.HOT, Figure.RATE, ours, results.get(2));
-        if (ours.values(Figure.OVERTAKEN).rounds().stream().anyMatch(count -> count > 0)) {
-            stage.figures().miss(Aim.HOT, "grants out of order");
+        Values overtaken = play(new Contention(16, Duration.ZERO)).getFirst().values(Figure.OVERTAKEN);
+        stage.figures().aim(Aim.ORDER, overtaken);
+        if (overtaken.rounds().stream().anyMatch(count -> count > 0)) {
+            stage.figures().miss(Aim.ORDER, "grants out of order");
         }
         for (int callers : stage.ifFull(64)) {
             play(new Contention(callers, Duration.ZERO));
@@ -78,11 +78,7 @@ record HotLockBench(Stage stage) {
 
     @CanIgnoreReturnValue
     private List<Series> play(Contention contention) throws InterruptedException {
-        return stage.play(
-                contention.work(),
-                ours(contention),
-                side(Setup.REDISSON, contention),
-                side(Setup.BASELINE, contention));
+        return stage.play(contention.work(), ours(contention), side(Setup.REDISSON, contention));
     }
 
     private Side ours(Contention contention) {

@@ -1,6 +1,5 @@
 package dev.carabiner.bench;
 
-import dev.carabiner.internal.lock.rules.LockLimits;
 import dev.carabiner.bench.driver.LockCallers;
 import dev.carabiner.bench.driver.Order;
 import dev.carabiner.bench.member.Api;
@@ -8,6 +7,8 @@ import dev.carabiner.bench.report.Aim;
 import dev.carabiner.bench.report.Figure;
 import dev.carabiner.bench.report.Sample;
 import dev.carabiner.bench.report.Series;
+import dev.carabiner.bench.report.Values;
+import dev.carabiner.internal.lock.rules.LockLimits;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -59,7 +60,8 @@ record LeaseBench(Stage stage, MeasuredCluster cluster) {
         stage.figures().table(LockBench.work(64), results);
         stage.figures()
                 .table(LockBench.work(64) + ", after the shards have spread", List.of(settled.get(0), results.get(1)));
-        stage.compare(Aim.RENEWALS, Figure.RATE, results.get(0), results.get(1));
+        Values without = results.get(1).values(Figure.RATE);
+        stage.figures().aim(Aim.RENEWALS, results.get(0).values(Figure.RATE).over(without));
     }
 
     void table() throws Exception {

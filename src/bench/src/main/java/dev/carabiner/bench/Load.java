@@ -10,7 +10,7 @@ import java.util.Set;
  * What can be measured, in the order in which it is. Loads that share a yardstick follow each
  * other, so that it runs no longer than needed. Those that leave traces in the heap come late.
  */
-public enum Load {
+enum Load {
     RING,
     COLD,
     CROWD,
@@ -37,18 +37,18 @@ public enum Load {
     REGISTERS;
 
     /** Returns the loads of a run without flags: among them are all with an aim. */
-    public static Set<Load> usual() {
+    static Set<Load> usual() {
         return EnumSet.complementOf(EnumSet.of(
                 RING, CLIENT, REMOTE, SPREAD, TLS, PEERS, DISK, PRODUCTION, BACKGROUND, GROWTH, ENTITIES, REGISTERS));
     }
 
     /** Whether this load measures the lock service. */
-    public boolean isOfLocks() {
+    boolean isOfLocks() {
         return this != RING && this != MESSAGING && this != ENTITIES && this != REGISTERS;
     }
 
     /** Returns the name of this load on the command line. */
-    public String label() {
+    String label() {
         return name().toLowerCase(Locale.ROOT);
     }
 
@@ -57,21 +57,17 @@ public enum Load {
         return switch (this) {
             case RING, COLD, TABLE, REGISTERS -> List.of();
             case ALONE -> List.of(Setup.CARABINER, Setup.PLAIN);
-            case SEPARATE -> List.of(Setup.CARABINER, Setup.PLAIN, Setup.REDISSON, Setup.BASELINE);
-            case HOT, CLIENT -> List.of(Setup.CARABINER, Setup.REDISSON, Setup.BASELINE);
+            case SEPARATE -> List.of(Setup.CARABINER, Setup.PLAIN, Setup.REDISSON);
+            case HOT, CLIENT -> List.of(Setup.CARABINER, Setup.REDISSON);
             case SPREAD, PRODUCTION, BACKGROUND -> List.of(Setup.CARABINER, Setup.CLIENT, Setup.PRODUCTION);
-            case IDLE, GATEWAYS -> List.of(Setup.CARABINER, Setup.BASELINE);
             default -> List.of(Setup.CARABINER);
         };
     }
 
     List<Aim> aims() {
         return switch (this) {
-            case COLD -> List.of(Aim.COLD, Aim.COLD_WEB_SOCKET);
-            case ALONE -> List.of(Aim.ALONE);
-            case SEPARATE -> List.of(Aim.SEPARATE, Aim.ALLOCATED);
-            case HOT -> List.of(Aim.HOT);
-            case GATEWAYS -> List.of(Aim.HTTP);
+            case SEPARATE -> List.of(Aim.ALLOCATED);
+            case HOT -> List.of(Aim.ORDER);
             case RENEWALS -> List.of(Aim.RENEWALS);
             case WAITS -> List.of(Aim.WAITS);
             case NAMES -> List.of(Aim.NAMES);

@@ -10,19 +10,11 @@ import java.util.List;
 /** Measures callers inside a member that have locks of their own, and members without callers. */
 record LockBench(Stage stage) {
     void alone() throws InterruptedException {
-        List<Series> results = stage.play(
-                work(1),
-                side(Setup.CARABINER, 1),
-                side(Setup.PLAIN, 1),
-                side(Setup.REDISSON, 1),
-                side(Setup.BASELINE, 1));
-        stage.compare(Aim.ALONE, Figure.MEAN, results.get(0), results.get(3));
+        stage.play(work(1), side(Setup.CARABINER, 1), side(Setup.PLAIN, 1), side(Setup.REDISSON, 1));
     }
 
     void separate() throws InterruptedException {
-        List<Series> results = playAll(64);
-        stage.compare(Aim.SEPARATE, Figure.RATE, results.get(0), results.get(4));
-        stage.figures().aim(Aim.ALLOCATED, results.get(0).values(Figure.ALLOCATED));
+        stage.figures().aim(Aim.ALLOCATED, playAll(64).getFirst().values(Figure.ALLOCATED));
         for (int callers : stage.ifFull(1, 16, 256)) {
             playAll(callers);
         }
@@ -57,8 +49,9 @@ record LockBench(Stage stage) {
     void idle() throws InterruptedException {
         stage.play(
                 "members without callers",
-                resting("Carabiner", Setup.CARABINER),
-                resting(Setup.BASELINE.label(), Setup.BASELINE));
+                new Side(
+                        "Carabiner",
+                        slot -> stage.clusters().warmed(Setup.CARABINER).rest(slot.length())));
     }
 
     static String work(int callers) {
@@ -72,18 +65,10 @@ record LockBench(Stage stage) {
                 side(Setup.CARABINER, callers),
                 stage.clusters().side("drop-in `getLock`", Setup.CARABINER, Api.GET_LOCK.separate(callers)),
                 side(Setup.PLAIN, callers),
-                side(Setup.REDISSON, callers),
-                side(Setup.BASELINE, callers),
-                // With fewer time slots than this build, the baseline would be less warm.
-                stage.clusters()
-                        .side(Setup.BASELINE.label() + ", `getLock`", Setup.BASELINE, Api.GET_LOCK.separate(callers)));
+                side(Setup.REDISSON, callers));
     }
 
     private Side side(Setup setup, int callers) {
         return stage.clusters().side(setup, Api.LOCKS.separate(callers));
-    }
-
-    private Side resting(String name, Setup setup) {
-        return new Side(name, slot -> stage.clusters().warmed(setup).rest(slot.length()));
     }
 }

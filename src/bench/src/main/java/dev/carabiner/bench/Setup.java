@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 
 /** The clusters that the bench can start. */
 enum Setup {
-    /** Three members of this build, all of which vote. Each voter of this build has a data directory. */
+    /** Three members of this build, all of which vote. Each has a data directory. */
     CARABINER("`locks()`"),
     TLS("`locks()` with TLS"),
     /** With TLS on all links, API tokens, and the rate limit of a member off loopback. */
@@ -28,15 +28,6 @@ enum Setup {
     CLIENT("client"),
     /** One application whose {@code remote.members} are those of {@link #CARABINER}. */
     REMOTE("remote `getLock`"),
-    BASELINE_CLIENT("baseline's client"),
-    PREVIOUS_CLIENT("client of 0.2.0"),
-    /**
-     * Three members of a release that has no data directories. They follow the same orders, so those
-     * must stay compatible.
-     */
-    BASELINE("baseline in memory"),
-    /** Three members of release 0.2.0, with data directories. */
-    PREVIOUS("0.2.0"),
     PLAIN("plain `SharedData`"),
     REDISSON("Redisson, one Redis in memory"),
     REDISSON_REPLICA("Redisson with a replica, in memory"),
@@ -55,7 +46,7 @@ enum Setup {
 
     /** Returns the labels of the clusters that are not of this build. */
     static Set<String> peerLabels() {
-        return EnumSet.range(BASELINE, CURATOR).stream().map(Setup::label).collect(Collectors.toSet());
+        return EnumSet.range(PLAIN, CURATOR).stream().map(Setup::label).collect(Collectors.toSet());
     }
 
     String label() {
@@ -64,24 +55,11 @@ enum Setup {
 
     /** Whether the members can say who leads, and which locks they own. */
     boolean isCarabiner() {
-        return this == BASELINE
-                || this == PREVIOUS
-                || EnumSet.range(CARABINER, REGISTERS_TLS).contains(this);
-    }
-
-    /** Returns the client that is of the same release as this cluster. */
-    Setup client() {
-        return switch (this) {
-            case BASELINE -> BASELINE_CLIENT;
-            case PREVIOUS -> PREVIOUS_CLIENT;
-            default -> CLIENT;
-        };
+        return EnumSet.range(CARABINER, REGISTERS_TLS).contains(this);
     }
 
     ProcessBuilder process(Launcher launcher) throws Side.AbsentException {
         return switch (this) {
-            case BASELINE, BASELINE_CLIENT -> launcher.ofRelease("49e6137/carabiner.jar");
-            case PREVIOUS, PREVIOUS_CLIENT -> launcher.ofRelease("2afcf25b/carabiner.jar");
             case REDISSON, REDISSON_REPLICA, REDISSON_PRODUCTION -> launcher.ofPeer("redisson", "redis-server");
             case FENCED_LOCK -> launcher.ofPeer("fenced-lock");
             case ETCD, ETCD_ON_DISK -> launcher.ofPeer("etcd", "etcd");
@@ -96,8 +74,7 @@ enum Setup {
             Callable<BenchCertificate> certificate, Callable<BenchDisk> disk, Callable<List<String>> remoteMembers)
             throws Exception {
         return switch (this) {
-            case CARABINER, PREVIOUS -> BenchSettings.ofMembers(3, 3, disk.call());
-            case BASELINE -> BenchSettings.ofCluster(Software.CARABINER, 3, 3, Map.of("cluster.raft", "3"));
+            case CARABINER -> BenchSettings.ofMembers(3, 3, disk.call());
             case TLS ->
                 BenchSettings.ofVoters(
                         Software.CARABINER, disk.call(), certificate.call().settings());
@@ -119,7 +96,7 @@ enum Setup {
                 BenchSettings.ofCluster(
                         Software.DROP_IN, 1, 1, Map.of("remote.members", String.join(",", remoteMembers.call())));
             case PLAIN -> BenchSettings.ofCluster(Software.PLAIN, 3, 3, Map.of());
-            case CLIENT, BASELINE_CLIENT, PREVIOUS_CLIENT -> List.of(Software.CLIENT.order(Map.of(), 0));
+            case CLIENT -> List.of(Software.CLIENT.order(Map.of(), 0));
             case FENCED_LOCK, PEKKO -> BenchSettings.ofPeer(3);
             case REDISSON, ETCD, CURATOR -> BenchSettings.ofPeer(1);
             case REDISSON_REPLICA -> List.of(BenchSettings.ofPeer(1).get(0).put("replica", true));

@@ -1,9 +1,7 @@
 package dev.carabiner.bench;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import dev.carabiner.bench.report.Aim;
 import dev.carabiner.bench.report.Chart;
-import dev.carabiner.bench.report.Figure;
 import dev.carabiner.bench.report.Figures;
 import dev.carabiner.bench.report.Series;
 import java.time.Duration;
@@ -26,19 +24,10 @@ record Stage(Rounds rounds, Bench.Extent extent, Contest contest, Clusters clust
     /** @param warmUp how long the sides work at first, in all */
     @CanIgnoreReturnValue
     List<Series> play(String work, Duration warmUp, Side... sides) throws InterruptedException {
-        return show(work, contest.play(List.of(sides), warmUp.dividedBy(sides.length)));
-    }
-
-    /** Prints the table of these results, adds it to the chart, and returns them. */
-    List<Series> show(String work, List<Series> results) {
+        List<Series> results = contest.play(List.of(sides), warmUp.dividedBy(sides.length));
         figures.table(work, results);
         chart.add(work, results);
         return results;
-    }
-
-    /** Notes the ratio of a figure for an aim. */
-    void compare(Aim aim, Figure figure, Series ours, Series yardstick) {
-        figures.aim(aim, ours.values(figure).over(yardstick.values(figure)));
     }
 
     static String counted(int count, String things) {

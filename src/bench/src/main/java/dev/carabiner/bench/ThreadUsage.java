@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  *
  * @param times by the thread's directory in {@code /proc}. The kernel is asked, because a JVM does
  *     not report its compilers and collectors
- * @param allocated in bytes; empty if the process is of a release that reports only the sum
+ * @param allocated in bytes
  */
 record ThreadUsage(Map<Path, Time> times, Map<ThreadKind, Long> allocated) {
     /** Linux reports times in hundredths of a second on all common platforms. */

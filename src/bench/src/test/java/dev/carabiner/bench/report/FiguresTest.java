@@ -25,10 +25,10 @@ class FiguresTest {
                         "| rate with callers at the leader | 50 |  |  |",
                         "| callers, round by round | L F |  |  |",
                         "Redisson: not measured: absent",
-                        "| `locks()`, 64 in flight, warm | at least 1.6 x the baseline | 4 (3 to 5) | met |",
-                        "| one hot lock, 16 callers | at least 1.5 x the baseline, in order | 4 (3 to 5) | missed: unfair |",
-                        "| one caller | at most 0.8 x the time of the baseline | 4 (3 to 5) | missed |",
-                        "| allocated for a cycle | at most 14,000 bytes |  | not measured: broken |");
+                        "| one hot lock, 16 callers | at most 0 waits overtaken | 4 (3 to 5) | missed: unfair |",
+                        "| others, while 100,000 leases are renewed | at least 0.8 x their rate without | 4 (3 to 5) | met |",
+                        "| allocated for a cycle | at most 14,000 bytes |  | not measured: broken |",
+                        "| heap, 75 s after a million names | at most 15 MB above the start | 40 (30 to 50) | missed |");
     }
 
     @Test
@@ -40,7 +40,7 @@ class FiguresTest {
                 {"load": "separate", "work": "64 in flight", "side": "ours", "figure": "operations a second",
                  "median": 40.0, "lowest": 30.0, "highest": 50.0, "rounds": [50.0, 30.0]}"""));
         assertThat(lines.stream().map(line -> line.getString("verdict", "")))
-                .endsWith("met", "missed", "missed", "not measured");
+                .endsWith("missed", "met", "not measured", "missed");
     }
 
     private void print(Figures.Style style) {
@@ -50,11 +50,11 @@ class FiguresTest {
         Figures figures = new Figures(new PrintWriter(text), style);
         figures.begin("separate");
         figures.table("64 in flight", List.of(ours, plain, Series.of("Redisson").failed("absent")));
-        figures.aim(Aim.ALONE, ratio);
-        figures.aim(Aim.SEPARATE, ratio);
-        figures.aim(Aim.HOT, ratio);
-        figures.miss(Aim.HOT, "unfair");
-        figures.failure(List.of(Aim.SEPARATE, Aim.ALLOCATED), "broken");
+        figures.aim(Aim.NAMES, ours.values(Figure.RATE));
+        figures.aim(Aim.RENEWALS, ratio);
+        figures.aim(Aim.ORDER, ratio);
+        figures.miss(Aim.ORDER, "unfair");
+        figures.failure(List.of(Aim.RENEWALS, Aim.ALLOCATED), "broken");
         figures.judgeAims();
     }
 
