@@ -5,7 +5,7 @@
   <artifactId>peers</artifactId>
   <version>1</version>
   <packaging>pom</packaging>
-  <description>Drivers of the lock services that carabiner bench compares with. Each becomes target/peers/NAME/driver.jar.</description>
+  <description>Drivers of the lock services that bench.jar compares with. Each becomes target/peers/NAME/driver.jar.</description>
   <modules>
     <module>redisson</module>
     <module>fenced-lock</module>
@@ -42,8 +42,8 @@
                 <!-- All drivers have the callers of the bench itself. -->
                 <compileSourceRoots>
                   <root>${project.basedir}/src/main/java</root>
-                  <root>${root}/src/peers/common/src/main/java</root>
-                  <root>${root}/src/main/java/dev/carabiner/internal/tools/bench/driver</root>
+                  <root>${root}/src/bench/peers/common/src/main/java</root>
+                  <root>${root}/src/bench/src/main/java/dev/carabiner/bench/driver</root>
                 </compileSourceRoots>
                 <excludes>
                   <exclude>**/package-info.java</exclude>

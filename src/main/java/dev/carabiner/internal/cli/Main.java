@@ -8,9 +8,10 @@ import java.util.Objects;
 
 /** The entry point of the command line. */
 public final class Main {
-    static final String COMMON_PARALLELISM = "java.util.concurrent.ForkJoinPool.common.parallelism";
+    public static final String COMMON_PARALLELISM = "java.util.concurrent.ForkJoinPool.common.parallelism";
+    public static final String NO_CLASS_PATH_FILES = "vertx.disableFileCPResolving";
+
     private static final int LEAST_PARALLELISM = 4;
-    static final String NO_CLASS_PATH_FILES = "vertx.disableFileCPResolving";
 
     private Main() {}
 
@@ -19,7 +20,8 @@ public final class Main {
         int notStarted = isLock ? ExitStatus.NOT_STARTED : ExitStatus.FAILED;
         int status = notStarted;
         try {
-            status = run(args, notStarted);
+            setUpProcess(notStarted);
+            status = CommandTree.run(Terminal.ofProcess(), args);
         } catch (RuntimeException | Error failure) {
             // Not through the log, which may be what has failed.
             System.err.println("carabiner: not started: " + Objects.requireNonNullElse(failure.getCause(), failure));
@@ -28,14 +30,19 @@ public final class Main {
         System.exit(status);
     }
 
-    private static int run(String[] args, int notStarted) {
+    /**
+     * Sets up the streams, the common pool and the log. The benchmarks call this too, so that their
+     * members run as those of the command do.
+     *
+     * @param notStarted the exit status if an error is logged during the start
+     */
+    public static void setUpProcess(int notStarted) {
         StandardStreams.ofProcess().protect();
         widenCommonPool();
         // Vert.x would copy files from the class path to a temporary folder, and could not start
         // where nothing can be written. No command uses such files.
         System.setProperty(NO_CLASS_PATH_FILES, "true");
         ProcessLog.setUp(System.getenv(), notStarted);
-        return CommandTree.run(Terminal.ofProcess(), args);
     }
 
     /**

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
  * exit status that the command chooses, rather than with 128 plus the number of the signal. The
  * status is 1 if closing fails or takes longer than {@link #STOP_TIMEOUT}.
  */
-final class OrderlyStop {
+public final class OrderlyStop {
     /**
      * How long closing may take: longer than a member needs to leave, shorter than the 30 s after
      * which supervisors kill.
@@ -36,7 +36,7 @@ final class OrderlyStop {
     }
 
     /** @param exitStatus called when closing is complete */
-    static OrderlyStop arm(Terminal terminal, Supplier<Future<Void>> closing, IntSupplier exitStatus) {
+    public static OrderlyStop arm(Terminal terminal, Supplier<Future<Void>> closing, IntSupplier exitStatus) {
         OrderlyStop stop = new OrderlyStop(terminal, closing, exitStatus);
         Runtime.getRuntime().addShutdownHook(stop.hook);
         return stop;
@@ -51,7 +51,7 @@ final class OrderlyStop {
      * Disarms. Never returns if the signal has already come: what the caller would report now, such
      * as a member that fails to start, is only a consequence of the closing.
      */
-    void disarm() throws InterruptedException {
+    public void disarm() throws InterruptedException {
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException stopping) {

@@ -16,19 +16,19 @@ import java.util.concurrent.ThreadLocalRandom;
  * Measures this build beside other software, or with other settings, in the same run. Closing it
  * ends the processes that it started.
  */
-public final class Bench implements AutoCloseable {
+final class Bench implements AutoCloseable {
     private final Stage stage;
     private final List<Exception> failures = new ArrayList<>();
 
     /** How much of each load is measured. */
-    public enum Extent {
+    enum Extent {
         /** What the aims need. */
         USUAL,
         /** All variants. */
         FULL
     }
 
-    public Bench(Figures figures, Rounds rounds, Extent extent, Launcher launcher) {
+    Bench(Figures figures, Rounds rounds, Extent extent, Launcher launcher) {
         Contest contest =
                 new Contest(rounds, () -> ThreadLocalRandom.current().nextInt(TimeSlot.CIRCUIT), failures::add);
         this.stage = new Stage(
@@ -40,7 +40,7 @@ public final class Bench implements AutoCloseable {
      *
      * @return what has failed on the way; a peer that is not at hand is no failure
      */
-    public List<Exception> run(Set<Load> loads) throws InterruptedException {
+    List<Exception> run(Set<Load> loads) throws InterruptedException {
         introduce();
         for (Load load : loads.stream().sorted().toList()) {
             stage.clusters().keepOnly(load.shared());
@@ -65,7 +65,7 @@ public final class Bench implements AutoCloseable {
     }
 
     /** Returns an SVG chart of the rates that were measured beside a peer. */
-    public String chart() {
+    String chart() {
         return stage.chart().svg(conditions());
     }
 

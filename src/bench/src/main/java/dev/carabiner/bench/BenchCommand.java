@@ -1,13 +1,9 @@
 package dev.carabiner.bench;
 
-import dev.carabiner.internal.cli.log.ProcessLog;
+import dev.carabiner.bench.report.Figures;
+import dev.carabiner.internal.cli.OrderlyStop;
 import dev.carabiner.internal.cli.terminal.ExitStatus;
 import dev.carabiner.internal.cli.terminal.Terminal;
-import dev.carabiner.bench.Bench;
-import dev.carabiner.bench.Launcher;
-import dev.carabiner.bench.Load;
-import dev.carabiner.bench.Rounds;
-import dev.carabiner.bench.report.Figures;
 import io.vertx.core.Promise;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
@@ -24,17 +20,16 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code carabiner bench}: measures Carabiner beside plain Vert.x and other lock services. */
+/** The command that measures Carabiner beside plain Vert.x and other lock services. */
 @Command(
         name = "bench",
-        mixinStandardHelpOptions = true,
-        versionProvider = ManifestVersion.class,
         description = {
             "Benchmarks this build against plain Vert.x and other lock services.",
             "",
@@ -56,33 +51,30 @@ final class BenchCommand implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // Set by picocli.
     private CommandSpec spec;
 
+    @Option(
+            names = {"-h", "--help"},
+            usageHelp = true,
+            description = "Show this help and exit.")
+    @SuppressWarnings("UnusedVariable") // Read by picocli.
+    private boolean help;
+
     @Option(names = "--locks", description = "Acquire and release, compared with Vert.x's SharedData.")
     private boolean locks;
-
-    @Option(
-            names = "--registers",
-            description = "Compare-and-set on the registers that store the locks, with and without TLS.")
-    private boolean registers;
-
-    @Option(names = "--ring", description = "Owner lookups, compared with a ring in a TreeMap.")
-    private boolean ring;
-
-    @Option(names = "--messaging", description = "Keyed requests, compared with plain event-bus requests.")
-    private boolean messaging;
 
     @Option(
             names = "--load",
             paramLabel = "NAME",
             split = ",",
             description = "Loads to run. Part of --locks: cold, crowd, alone, separate, hot, idle, gateways,"
-                    + " renewals, waits, names, table. Added by --full: client, remote, spread, background, tls, peers,"
-                    + " disk, production, growth, entities.")
+                    + " renewals, waits, names, table. Also run by default: messaging. Added by --full: client,"
+                    + " remote, spread, background, tls, peers, disk, production, growth, entities, ring, registers.")
     private List<String> named = new ArrayList<>();
 
     @Option(
             names = "--peers",
             paramLabel = "DIR",
-            description = "Drivers of other lock services to compare with. mvn -Ppeers builds them in target/peers.")
+            description = "Drivers of other lock services to compare with. mvn -f src/bench/peers package builds them"
+                    + " in target/peers.")
     private Optional<Path> peers = Optional.empty();
 
     @Option(
@@ -112,8 +104,21 @@ final class BenchCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    BenchCommand(Terminal terminal) {
+    private BenchCommand(Terminal terminal) {
         this.terminal = terminal;
+    }
+
+    /** Runs the command with these arguments, and returns its exit status. */
+    static int run(Terminal terminal, String... args) {
+        return new CommandLine(new BenchCommand(terminal))
+                .setOut(terminal.out())
+                .setErr(terminal.err())
+                .setUsageHelpAutoWidth(true)
+                .setParameterExceptionHandler((mistake, _) -> {
+                    terminal.complain(mistake);
+                    return ExitStatus.USAGE;
+                })
+                .execute(args);
     }
 
     @Override
@@ -122,7 +127,8 @@ final class BenchCommand implements Callable<Integer> {
         require("--millis", millis, 10, 60_000);
         if (peers.isPresent() && !Files.isDirectory(peers.get())) {
             throw new ParameterException(
-                    spec.commandLine(), "--peers: " + peers.get() + " (expected: a directory built by mvn -Ppeers)");
+                    spec.commandLine(),
+                    "--peers: " + peers.get() + " (expected: a directory built from src/bench/peers)");
         }
         if (!(Files.isDirectory(dataDir) && Files.isWritable(dataDir))) {
             throw new ParameterException(
@@ -130,7 +136,6 @@ final class BenchCommand implements Callable<Integer> {
         }
         Set<Load> loads = loads();
         chart.ifPresent(this::requireWritable);
-        ProcessLog.quiet(terminal.environment());
         // A signal must not leave the data directories behind.
         Thread measuring = Thread.currentThread();
         Promise<Void> closed = Promise.promise();
@@ -154,11 +159,7 @@ final class BenchCommand implements Callable<Integer> {
                 new Figures(terminal.out(), json ? Figures.Style.JSON : Figures.Style.MARKDOWN),
                 new Rounds(rounds, Duration.ofMillis(millis)),
                 full ? Bench.Extent.FULL : Bench.Extent.USUAL,
-                new Launcher(
-                        words -> BenchMemberCommand.java(terminal, words),
-                        BenchMemberCommand.arguments(),
-                        peers,
-                        dataDir))) {
+                new Launcher(peers, dataDir))) {
             List<Exception> failures = bench.run(loads);
             failures.stream().distinct().forEach(failure -> {
                 LOG.log(Level.DEBUG, "not measured", failure);
@@ -207,15 +208,6 @@ final class BenchCommand implements Callable<Integer> {
         named.forEach(name -> chosen.add(load(name)));
         if (locks) {
             all.stream().filter(Load::isOfLocks).forEach(chosen::add);
-        }
-        if (registers) {
-            chosen.add(Load.REGISTERS);
-        }
-        if (ring) {
-            chosen.add(Load.RING);
-        }
-        if (messaging) {
-            chosen.add(Load.MESSAGING);
         }
         return chosen.isEmpty() ? all : chosen;
     }

@@ -8,7 +8,7 @@ import java.time.Duration;
  * @param count the number of rounds that count, at least 1
  * @param each how long one side works in a round
  */
-public record Rounds(int count, Duration each) {
+record Rounds(int count, Duration each) {
     /** After that time, the compilers have little left to do, unless the machine is slow. */
     private static final Duration WARM_UP_LIMIT = Duration.ofSeconds(50);
 

@@ -2,10 +2,10 @@
  * Measures this build beside the software that it is to replace, or with other settings, in the
  * same run. This package starts the processes, and tells them what to do and when.
  *
- * <p>May use {@code tools.ca}, {@code tools.bench.driver}, {@code tools.bench.member},
- * {@code tools.bench.report}, {@code ring}, the tokens of {@code access}, the limits of
- * {@code lock.rules}, and the free ports and temporary folders of {@code tools.demo}. Entry class:
- * {@link Bench}.
+ * <p>May use {@code bench.driver}, {@code bench.member} and {@code bench.report}; and of the
+ * product {@code ring}, {@code tools.ca}, the tokens of {@code access}, the limits of
+ * {@code lock.rules}, the free ports and temporary folders of {@code tools.demo}, and the log and
+ * terminal of {@code cli}. Entry class: {@link BenchMain}.
  *
  * <p>Invariants: all sides do the same work with the same code and JVM flags, in turns. This is not
  * a test: no figure makes it fail. A side or a load that fails takes no other with it. No process
@@ -14,9 +14,8 @@
  *
  * <p>Glossary: a <b>load</b> is a kind of work that the user can choose; a <b>yardstick</b> is
  * software that Carabiner is compared with, or Carabiner with other settings; a <b>peer</b> is a
- * yardstick that is not in this build; the <b>baseline</b> is the peer that is an earlier release
- * of Carabiner; a <b>side</b> is Carabiner or a yardstick; in a <b>round</b>, each side has one
- * <b>time slot</b>; a <b>cycle</b> is an acquire with its release.
+ * yardstick that is not in this build; a <b>side</b> is Carabiner or a yardstick; in a
+ * <b>round</b>, each side has one <b>time slot</b>; a <b>cycle</b> is an acquire with its release.
  */
 @NullMarked
 @CheckReturnValue

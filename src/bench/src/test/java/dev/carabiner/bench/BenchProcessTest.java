@@ -3,12 +3,14 @@ package dev.carabiner.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.carabiner.Platform;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs sh")
 class BenchProcessTest {
     private static final JsonObject ORDER = new JsonObject();
 
@@ -49,7 +51,6 @@ class BenchProcessTest {
     }
 
     private static BenchProcess shell(String script) throws IOException {
-        Platform.assumeShell();
         return BenchProcess.start(new ProcessBuilder("sh", "-c", script).redirectErrorStream(true));
     }
 }

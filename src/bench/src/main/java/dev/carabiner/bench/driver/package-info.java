@@ -2,7 +2,7 @@
  * What runs in every process of the bench, whichever software it measures: the line protocol, and
  * the callers.
  *
- * <p>May use no other package of Carabiner. The drivers in {@code src/peers} are compiled with
+ * <p>May use no other package of Carabiner. The drivers in {@code src/bench/peers} are compiled with
  * these sources, so that all sides are measured by the same code. Entry class: {@link Orders}.
  *
  * <p>Invariant: all callers of a round share one event-loop context, as those in a verticle do.

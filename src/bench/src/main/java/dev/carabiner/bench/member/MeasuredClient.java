@@ -1,12 +1,12 @@
 package dev.carabiner.bench.member;
 
 import dev.carabiner.Locks;
-import dev.carabiner.client.CarabinerClient;
-import dev.carabiner.client.ClientOptions;
 import dev.carabiner.bench.driver.ClosedLoop;
 import dev.carabiner.bench.driver.Driver;
 import dev.carabiner.bench.driver.LockCallers;
 import dev.carabiner.bench.driver.Locker;
+import dev.carabiner.client.CarabinerClient;
+import dev.carabiner.client.ClientOptions;
 import dev.carabiner.internal.vertx.Contexts;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

@@ -2,13 +2,13 @@ package dev.carabiner.bench.member;
 
 import dev.carabiner.Carabiner;
 import dev.carabiner.Lease;
-import dev.carabiner.internal.hazelcast.ClusterMember;
-import dev.carabiner.internal.lock.Shards;
 import dev.carabiner.bench.driver.ClosedLoop;
 import dev.carabiner.bench.driver.Driver;
 import dev.carabiner.bench.driver.LockCallers;
 import dev.carabiner.bench.driver.Locker;
 import dev.carabiner.bench.driver.Order;
+import dev.carabiner.internal.hazelcast.ClusterMember;
+import dev.carabiner.internal.lock.Shards;
 import dev.carabiner.internal.values.LockName;
 import dev.carabiner.internal.vertx.Contexts;
 import dev.carabiner.internal.vertx.Polls;

@@ -1,13 +1,13 @@
 package dev.carabiner.bench.member;
 
-import dev.carabiner.cluster.CarabinerClusterManager;
-import dev.carabiner.internal.settings.ParsedOptions;
-import dev.carabiner.internal.consensus.host.VertxRegisters;
-import dev.carabiner.internal.hazelcast.ClusterMember;
-import dev.carabiner.internal.ports.Register;
 import dev.carabiner.bench.driver.ClosedLoop;
 import dev.carabiner.bench.driver.Driver;
 import dev.carabiner.bench.driver.Order;
+import dev.carabiner.cluster.CarabinerClusterManager;
+import dev.carabiner.internal.consensus.host.VertxRegisters;
+import dev.carabiner.internal.hazelcast.ClusterMember;
+import dev.carabiner.internal.ports.Register;
+import dev.carabiner.internal.settings.ParsedOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;

@@ -1,12 +1,12 @@
 package dev.carabiner.bench.member;
 
 import dev.carabiner.Carabiner;
-import dev.carabiner.cluster.CarabinerClusterManager;
-import dev.carabiner.internal.settings.ParsedOptions;
-import dev.carabiner.internal.hazelcast.PlainVertx;
 import dev.carabiner.bench.driver.Driver;
 import dev.carabiner.bench.driver.LockCallers;
 import dev.carabiner.bench.driver.Order;
+import dev.carabiner.cluster.CarabinerClusterManager;
+import dev.carabiner.internal.hazelcast.PlainVertx;
+import dev.carabiner.internal.settings.ParsedOptions;
 import dev.carabiner.internal.vertx.Contexts;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

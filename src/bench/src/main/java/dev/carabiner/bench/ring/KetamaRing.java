@@ -31,6 +31,7 @@ final class KetamaRing implements Rival {
     }
 
     /** A node that has only an address, because the locator uses nothing else. */
+    @SuppressWarnings("ReferenceEquality") // The proxy implements equals itself.
     private static MemcachedNode node(InetSocketAddress address) {
         return (MemcachedNode) Proxy.newProxyInstance(
                 KetamaRing.class.getClassLoader(), new Class<?>[] {MemcachedNode.class}, (node, method, args) -> {

@@ -1,7 +1,6 @@
 /**
  * Measures the ring beside those in common use today, in one run on one machine, so that the ratios
- * are reliable. {@code mvn -q -Pbench} prints a table in Markdown; entry class:
- * {@link dev.carabiner.bench.ring.RingReport}.
+ * are reliable. Entry class: {@link RingReport}, which prints tables in Markdown.
  *
  * <p>Glossary: a <b>rival</b> is another way to find the owner of a key.
  */

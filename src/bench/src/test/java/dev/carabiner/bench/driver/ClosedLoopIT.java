@@ -7,18 +7,19 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
-import io.vertx.junit5.VertxExtension;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
-@ExtendWith(VertxExtension.class)
 class ClosedLoopIT {
+    @AutoClose
+    private final Vertx vertx = Vertx.vertx();
+
     private final JsonObject order = JsonObject.of("callers", 2, "millis", 100);
 
     @Test
-    void run_twoCallers_countsTheOperationsOfBoth_oneAtATimeEach(Vertx vertx) throws Exception {
+    void run_twoCallers_countsTheOperationsOfBoth_oneAtATimeEach() throws Exception {
         AtomicInteger running = new AtomicInteger();
         AtomicInteger most = new AtomicInteger();
         AtomicInteger done = new AtomicInteger();
@@ -38,7 +39,7 @@ class ClosedLoopIT {
     }
 
     @Test
-    void run_operationThatFails_failsWithItsReason(Vertx vertx) {
+    void run_operationThatFails_failsWithItsReason() {
         Future<JsonObject> work =
                 ClosedLoop.run(vertx.getOrCreateContext(), order, caller -> () -> Future.failedFuture("no such lock"));
 
@@ -46,7 +47,7 @@ class ClosedLoopIT {
     }
 
     @Test
-    void run_lockThatKeepsNobodyOut_showsAllAsHolders(Vertx vertx) throws Exception {
+    void run_lockThatKeepsNobodyOut_showsAllAsHolders() throws Exception {
         Locker open = name -> Future.succeededFuture(Future::succeededFuture);
 
         JsonObject work = LockCallers.run(
@@ -57,7 +58,7 @@ class ClosedLoopIT {
     }
 
     @Test
-    void run_lockThatServesTheLaterCallerFirst_countsOneOvertakenWait(Vertx vertx) throws Exception {
+    void run_lockThatServesTheLaterCallerFirst_countsOneOvertakenWait() throws Exception {
         Promise<Locker.Held> earlier = Promise.promise();
         Locker.Held later = () -> {
             earlier.complete(Future::succeededFuture);
