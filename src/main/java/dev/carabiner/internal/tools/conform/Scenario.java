@@ -26,8 +26,7 @@ import java.util.stream.Collectors;
  * @param credential how many milliseconds a credential lasts that the program got from the kit
  * @param members how many members there are, 1 or 2; with 2, each tells the client of the other
  * @param strange whether messages have unknown fields, and unknown events come between them
- * @param impairment what the faults amount to, if they befall only the first of two members. That
- *     member takes probes
+ * @param impairment what the faults amount to, if they befall only the first of two members
  * @param otherCluster whether the second member belongs to another cluster of the same name,
  *     although the first one lists it
  */

@@ -97,16 +97,10 @@ final class ScriptedSocket {
             JsonObject welcome = new WelcomeDocument(
                             "conform", member, List.of(member), run.locks().bounds(), others)
                     .toJson()
-                    .put(ClusterIdentity.ID, run.scenario().isForeign(member) ? OTHER_CLUSTER_ID : CLUSTER_ID);
-            if (takesProbes()) {
-                welcome.put("features", JsonArray.of(Op.CLUSTER_HEALTH.label(), RenewalTimeout.FEATURE));
-            }
+                    .put(ClusterIdentity.ID, run.scenario().isForeign(member) ? OTHER_CLUSTER_ID : CLUSTER_ID)
+                    .put("features", JsonArray.of(Op.CLUSTER_HEALTH.label(), RenewalTimeout.FEATURE));
             tell("welcome", welcome);
         }
-    }
-
-    private boolean takesProbes() {
-        return run.scenario().impairment().isPresent();
     }
 
     private void hear(String text) {
@@ -172,7 +166,7 @@ final class ScriptedSocket {
         if (credential.isEmpty()) {
             return unauthenticated("auth: missing (expected: the first request)");
         }
-        return takesProbes() && request.op().equals(Op.CLUSTER_HEALTH.label())
+        return request.op().equals(Op.CLUSTER_HEALTH.label())
                 ? Future.succeededFuture(JsonObject.of("contact", 0))
                 : run.locks().call(number, request.op(), request.args(), run.now());
     }
