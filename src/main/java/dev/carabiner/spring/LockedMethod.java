@@ -97,9 +97,7 @@ record LockedMethod(List<Lock> locks) {
             requireProxyable(specific, type);
             requireBlocking(specific, type);
             requireWorkUnderTheLock(specific, type);
-            // The first always counts, because processes of 0.5.0 take that lock alone.
-            return new LockedMethod(all.stream()
-                    .filter(one -> one.equals(all.get(0)) || all.stream().noneMatch(other -> overrides(other, one)))
+            return new LockedMethod(withoutReplaced(all).stream()
                     .map(annotation -> lock(annotation, placeholders))
                     .toList());
         } catch (IllegalArgumentException | ExpressionException unusable) {
@@ -133,6 +131,19 @@ record LockedMethod(List<Lock> locks) {
 
     private static MergedAnnotations annotationsOf(AnnotatedElement element) {
         return MergedAnnotations.from(element, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY);
+    }
+
+    /** Refuses to drop the annotation that Spring finds first, because other processes may rely on its lock. */
+    private static List<MergedAnnotation<WithLock>> withoutReplaced(List<MergedAnnotation<WithLock>> all) {
+        List<MergedAnnotation<WithLock>> kept = all.stream()
+                .filter(one -> all.stream().noneMatch(other -> overrides(other, one)))
+                .toList();
+        if (!kept.contains(all.getFirst())) {
+            throw new IllegalArgumentException(
+                    "inherits the annotation of " + ClassUtils.getQualifiedMethodName(source(all.getFirst()))
+                            + ", and one that replaces it (expected: annotations of its own, for all its locks)");
+        }
+        return kept;
     }
 
     private static boolean overrides(MergedAnnotation<WithLock> lower, MergedAnnotation<WithLock> upper) {

@@ -32,8 +32,8 @@ final class Placeholders {
     }
 
     /**
-     * Refuses a name that a configurer and the environment resolve differently. Processes of 0.6.0 ask
-     * the environment first, so old and new ones would take different locks during a rolling upgrade.
+     * Refuses a name that a configurer and the environment resolve differently. Either value may be
+     * the one that other processes lock, and a wrong guess would exclude none of them.
      */
     String resolveName(String text) {
         String configured = resolve(text);

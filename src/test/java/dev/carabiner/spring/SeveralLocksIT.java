@@ -132,13 +132,13 @@ final class SeveralLocksIT {
         assertThat(transfers.overridden(() -> held("audit", "bill"))).containsExactly("bill");
     }
 
-    /** Processes of 0.5.0 take that one alone. */
     @Test
-    void annotationThatSpringFindsFirst_isNeverReplaced(ThreeMembers members) {
+    void annotation_bothInheritedAndReplaced_failsTheStart(ThreeMembers members) {
         Contexts.with(members)
                 .withBean(Heir.class)
-                .run(other -> assertThat(other.getBean(Heir.class).overridden(() -> held("audit", "bill")))
-                        .containsExactly("audit", "bill"));
+                .run(other -> assertThat(other)
+                        .getFailure()
+                        .hasStackTraceContaining("Heir.overridden: inherits the annotation of"));
     }
 
     /** Java's own order of strings would put the emoji first. */
