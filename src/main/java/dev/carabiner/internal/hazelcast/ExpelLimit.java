@@ -14,7 +14,7 @@ import java.time.Duration;
  * and any member can become the oldest. So each one publishes its limit, and warns of a shorter one.
  */
 final class ExpelLimit implements InitialMembershipListener {
-    /** The default of {@code carabiner node}, and the limit of each member up to 0.3.0. */
+    /** The default of {@code carabiner node}. */
     static final Duration OF_A_NODE = Duration.ofSeconds(5);
 
     private static final String ATTRIBUTE = "carabiner.expelAfter";
@@ -51,15 +51,13 @@ final class ExpelLimit implements InitialMembershipListener {
 
     void compare(Member other) {
         String published = other.getAttribute(ATTRIBUTE);
-        long seconds =
-                published != null && published.matches("\\d{1,10}") ? Long.parseLong(published) : OF_A_NODE.toSeconds();
         // A Hazelcast that an application has started publishes nothing.
-        if (SharedSettings.isCarriedBy(other) && seconds < ownSeconds) {
+        if (published != null && published.matches("\\d{1,10}") && Long.parseLong(published) < ownSeconds) {
             LOG.log(
                     System.Logger.Level.WARNING,
                     "cluster.expelAfter: {0}s on {1} (expected: {2}s, as here); after a pause of that length,"
                             + " shared maps can lose writes, and HA verticles can run twice",
-                    Long.toString(seconds),
+                    published,
                     SharedSettings.shown(other),
                     Long.toString(ownSeconds));
         }

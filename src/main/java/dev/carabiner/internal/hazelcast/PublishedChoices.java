@@ -13,8 +13,6 @@ import java.util.Optional;
 /** Keeps the cluster that each process takes its locks from in its {@link NodeMetadata}. */
 record PublishedChoices(NodeMetadata metadata) implements ClusterChoice.Board {
     private static final String NAME = "carabiner.remote";
-
-    /** A key of its own, because 0.5.0 compares the whole value of the other. */
     private static final String ID = "carabiner.remoteId";
 
     @Override

@@ -18,10 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class SharedSettings {
     private static final String PREFIX = "carabiner.";
 
-    /**
-     * With {@code remote.members}, this and the prefix stand for {@code cluster.raft}. Members of 0.4.0
-     * would ignore a further key, and must refuse to join too.
-     */
+    /** With {@code remote.members}, this and the prefix stand for {@code cluster.raft}. */
     private static final String REMOTE = "remote:";
 
     /** The id of the directory of the only voter. No other member has this key, unless it is a rival. */

@@ -9,7 +9,7 @@
  * <p>Entry class: {@link RemoteCluster}.
  *
  * <p>Invariant: the processes of one Hazelcast cluster take their locks and counters from one
- * cluster ({@link ClusterChoice}). Where a process or a node runs 0.5.0, the clusters need different names.
+ * cluster ({@link ClusterChoice}).
  */
 @NullMarked
 @CheckReturnValue

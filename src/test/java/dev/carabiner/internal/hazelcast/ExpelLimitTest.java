@@ -16,8 +16,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class ExpelLimitTest {
     @Test
-    void memberOfAnEarlierRelease_countsAsFiveSeconds() throws Exception {
-        assertThat(warningsAbout(Map.of("carabiner.cluster.raft", "3")))
+    void memberWithAShorterLimit_causesAWarning() throws Exception {
+        assertThat(warningsAbout(Map.of("carabiner.expelAfter", "5")))
                 .singleElement()
                 .asString()
                 .startsWith("cluster.expelAfter: 5s on the member at 127.0.0.1:5701 (expected: 60s");
@@ -26,8 +26,7 @@ final class ExpelLimitTest {
     @ParameterizedTest
     @ValueSource(strings = {"60", "120"})
     void memberWithNoShorterLimit_causesNoWarning(String seconds) throws Exception {
-        assertThat(warningsAbout(Map.of("carabiner.cluster.raft", "3", "carabiner.expelAfter", seconds)))
-                .isEmpty();
+        assertThat(warningsAbout(Map.of("carabiner.expelAfter", seconds))).isEmpty();
     }
 
     @Test

@@ -247,7 +247,7 @@ final class ShardClaim {
 
     private boolean hasTurn() {
         // A claim with queued commands goes out of turn: no owner serves them, so their leases
-        // would expire. Coordinators of 0.4.0 send their commands to the successor at once.
+        // would expire.
         return services.takeTurn(outcome.future()) || !inbox.isEmpty();
     }
 
