@@ -3,11 +3,8 @@ package dev.carabiner.internal.gateway.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.carabiner.ErrorCode;
-import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.gateway.Await;
 import dev.carabiner.ring.RingHash;
-import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -132,22 +129,6 @@ class DashboardUseIT {
 
         browser.awaitText("locks", "lock/98765");
         assertThat(browser.text("locks-count")).isEqualTo("1 lock");
-    }
-
-    @Test
-    void search_atAMemberThatDoesNotKnowContains_isDoneByThePage() throws Exception {
-        member.operations.scripts.put(
-                "lock.list",
-                args -> args.containsKey("contains")
-                        ? Future.failedFuture(new OperationFailure(
-                                ErrorCode.BAD_REQUEST,
-                                "contains: unknown field (expected: one of prefix, after, count)"))
-                        : Future.succeededFuture(ShopDocuments.page(1_200, args)));
-
-        browser.open(member.page() + "#name=K/0111");
-
-        browser.awaitText("locks-count", "10 locks");
-        browser.awaitText("locks", "lock/01110");
     }
 
     @Test

@@ -30,11 +30,7 @@ export class Deadlocks {
   /** @param {{session: import('./session.js').Session, address: import('./address.js').Address}} page */
   constructor(page) {
     this.#page = page;
-    // A member of an older release, or a cluster in an older format, knows of none.
-    const ask = () =>
-      page.session.call('lock.deadlocks').catch((/** @type {{code?: string, details?: {format?: number}}} */ failure) =>
-        failure.code === 'bad_request' || failure.details?.format ? { deadlocks: [] } : Promise.reject(failure));
-    this.#source = new Source(ask, INTERVAL);
+    this.#source = new Source(() => page.session.call('lock.deadlocks'), INTERVAL);
   }
 
   /** @returns {Deadlock[]} none unless the answer is fresh, for an old one may be a false alarm */

@@ -18,7 +18,7 @@ export class Hosts {
   /** @param {import('./session.js').Session} session */
   constructor(session) {
     this.#session = session;
-    // A member of an older release does not know the operation.
+    // One name that fails must not hide the hosts of the others.
     const ask = (/** @type {string} */ entity) =>
       session.call('entity.hosts', { entity }).then(({ hosts }) => [entity, hosts], () => [entity, []]);
     this.#source = new Source(async () => Object.fromEntries(await Promise.all(this.#names.map(ask))), INTERVAL);

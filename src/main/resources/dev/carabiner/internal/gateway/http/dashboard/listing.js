@@ -46,8 +46,8 @@ export function lockSource(session, prefixes, part) {
           return { locks, more: true };
         }
         /** @type {object} */
-        const args = { count: PAGE_SIZE, ...(prefix && { prefix }), ...(after && { after }) };
-        const page = await readPage(session, args, part);
+        const args = { count: PAGE_SIZE, ...(prefix && { prefix }), ...(after && { after }), ...(part && { contains: part }) };
+        const page = /** @type {{locks: LockDocument[], next?: string}} */ (await session.call('lock.list', args));
         locks.push(...page.locks.map(withTimes));
         after = page.next;
       } while (after !== undefined);
@@ -82,25 +82,4 @@ export function rereadSource(session, inSight) {
     return new Map(locks.map(lock => [lock.lock, lock]));
   };
   return new Source(ask, SHORTEST_PAUSE);
-}
-
-/**
- * @param {Session} session
- * @param {object} args of `lock.list`
- * @param {string} part
- * @returns {Promise<{locks: LockDocument[], next?: string}>}
- */
-async function readPage(session, args, part) {
-  try {
-    const { locks, next } = await session.call('lock.list', { ...args, ...(part && { contains: part }) });
-    return { locks, next };
-  } catch (failure) {
-    // A load balancer or a rollback can connect the page to a member that does not know the argument.
-    const { details } = /** @type {{details?: {field?: string, unknown?: boolean}}} */ (failure);
-    if (details?.field !== 'contains' || !details.unknown) {
-      throw failure;
-    }
-    const page = await readPage(session, args, '');
-    return { ...page, locks: page.locks.filter(({ lock }) => lock.toUpperCase().includes(part.toUpperCase())) };
-  }
 }
