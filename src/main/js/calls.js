@@ -64,7 +64,6 @@ export class Calls {
   #socket = null;
   /** @type {SendWindow | null} That of this socket. */
   #window = null;
-  #takesTimeouts = false;
 
   /** @param {import('./base.js').Clock} clock */
   constructor(clock) {
@@ -132,13 +131,9 @@ export class Calls {
     return call;
   }
 
-  /**
-   * @param {WebSocket} socket
-   * @param {boolean} takesTimeouts whether its member accepts a `timeout` for renewals
-   */
-  connected(socket, takesTimeouts) {
+  /** @param {WebSocket} socket */
+  connected(socket) {
     this.#socket = socket;
-    this.#takesTimeouts = takesTimeouts;
     this.#window = new SendWindow(id => this.#send(id), () => this.sendPing());
     this.#matching(call => call.op !== 'auth').forEach(([id]) => this.#present(id));
   }
@@ -293,12 +288,10 @@ export class Calls {
     if (call.after > 0) {
       call.args.after = Math.max(1, Math.ceil(call.after - (now - call.at))); // A repeat does not prolong the hold.
     }
-    let { args } = call;
     if (call.op === 'lock.renew' || call.op === 'lock.renewAll') {
-      call.timeout = this.#takesTimeouts ? args.timeout ?? undefined : undefined;
-      args = { ...args, timeout: call.timeout };
+      call.timeout = call.args.timeout ?? undefined;
     }
-    const text = stringifyExactly({ id, op: call.op, args });
+    const text = stringifyExactly({ id, op: call.op, args: call.args });
     if (text.length > this.frame / 3 && new TextEncoder().encode(text).length > this.frame) {
       this.#forget(id);
       call.reject(new CarabinerError('too_large', `a request is longer than ${this.frame} bytes`));

@@ -270,13 +270,13 @@ export type State = 'connecting' | 'unauthenticated' | 'connected' | 'closed';
 export interface Welcome {
   member: string;
   cluster: string;
-  /** Tells clusters of one name apart. Members up to 0.5.0 omit it. */
+  /** Tells clusters of one name apart. Absent before the member's first quorum. */
   clusterId?: string;
   voters: string[];
   ttl: { default: number; min: number; max: number };
   wait: { max: number };
   members: string[];
-  /** The optional operations that the member serves. Members of older releases omit it. */
+  /** The optional operations that the member serves. */
   features?: string[];
 }
 

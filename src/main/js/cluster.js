@@ -7,7 +7,7 @@ const SILENT_ADDRESS_TIMEOUT = 60_000;
 /** @typedef {{url: string, welcome: ClusterWelcome}} Welcomed an address, and where it leads */
 
 /**
- * Members up to 0.5.0 tell no id, so the name alone decides for them.
+ * A member tells no id before its first quorum. The name alone decides then.
  *
  * @param {ClusterWelcome} one
  * @param {ClusterWelcome} other
@@ -30,7 +30,6 @@ export class OwnCluster {
   #familiar = new Set();
   /** @type {string[]} What it has listed last. A given name may stand for one of these. */
   #listed = [];
-  #lastMemberHadId = false;
   /** @type {Map<string, ClusterWelcome>} The addresses that have led to other clusters in this outage. */
   #elsewhere = new Map();
   /** When the first of them did. */
@@ -62,7 +61,6 @@ export class OwnCluster {
     this.#elsewhere.forEach((_, other) => this.#familiar.delete(other)); // Those clusters run beside the own one.
     this.#elsewhere.clear();
     this.#elsewhereSince = Infinity;
-    this.#lastMemberHadId = Boolean(welcome.clusterId);
     this.listed([url]);
   }
 
@@ -105,15 +103,13 @@ export class OwnCluster {
 
   /**
    * @param {ClusterWelcome} welcome of the cluster that is the own one from now on
-   * @returns {string | null} an error to report if all leases are lost. A member without an id may have been of that
-   *   cluster already: then the renewals decide
+   * @returns {string} an error to report
    */
   follow(welcome) {
     const former = describeCluster(this.#own);
-    const losesLeases = this.#lastMemberHadId || welcome.cluster !== this.#own?.cluster;
     this.#own = welcome;
     this.#familiar.clear();
-    return losesLeases ? `this client now uses the cluster ${describeCluster(welcome)} instead of ${former}; its leases are lost` : null;
+    return `this client now uses the cluster ${describeCluster(welcome)} instead of ${former}; its leases are lost`;
   }
 
   /** @param {Welcomed} member */

@@ -276,9 +276,8 @@ export class Dialer {
       this.#addresses.moveTo(member.url);
       this.#user.switched(member.hello ?? {});
     }
-    const loss = this.#cluster.matches(member.welcome) ? null : this.#cluster.follow(member.welcome);
-    if (loss) {
-      console.error('%s', loss);
+    if (!this.#cluster.matches(member.welcome)) {
+      console.error('%s', this.#cluster.follow(member.welcome));
       this.#user.followed();
     }
     this.#accept(member.socket, member.welcome);

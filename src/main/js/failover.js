@@ -3,9 +3,6 @@
 import { AT_MOST_ONCE } from './draining.js';
 import { UNREAD_LIMIT } from './window.js';
 
-/** The feature of members that take a `timeout` for renewals, and let `cluster.health` pass their queues. */
-export const RENEW_TIMEOUT = 'renew.timeout';
-
 /** How late an answer may be, and for how long all answers may be `unavailable`. */
 const USUAL_LIMITS = { late: 4_000, refusing: 1_000 };
 /** The same for a member that is merely slow. */
@@ -52,7 +49,7 @@ export class FailoverPolicy {
   #firstRefusalAt = 0;
   #servedAt = -Infinity;
 
-  /** @param {(() => number) | null} sendProbe returns the id of the request; null for a member of an older release */
+  /** @param {() => number} sendProbe returns the id of the request */
   constructor(sendProbe) {
     this.#sendProbe = sendProbe;
   }
@@ -98,7 +95,7 @@ export class FailoverPolicy {
    */
   probeIfInDoubt(load, now) {
     this.#inDoubt ||= this.#isLateBy(PROBE_DELAY, load, now);
-    if (this.#sendProbe && this.#inDoubt && this.#probe === null && now - this.#probedAt >= PROBE_INTERVAL) {
+    if (this.#inDoubt && this.#probe === null && now - this.#probedAt >= PROBE_INTERVAL) {
       this.#probedAt = now;
       this.#probe = this.#sendProbe();
     }
@@ -143,7 +140,7 @@ export class FailoverPolicy {
 
   /** @param {number} now */
   #limits(now) {
-    const isMerelySlow = this.#sendProbe !== null && this.#failedProbes < REFUSAL_LIMIT
+    const isMerelySlow = this.#failedProbes < REFUSAL_LIMIT
       && (this.#probe === null || now - this.#probedAt < PROBE_TIMEOUT);
     return isMerelySlow ? SLOW_LIMITS : USUAL_LIMITS;
   }

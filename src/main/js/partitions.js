@@ -20,7 +20,6 @@ import { VACANCY_LIMIT, VacancyAlarm } from './vacancy.js';
  * @property {import('./watch.js').Watches} watches
  * @property {Map<OwnLease, Promise<void>>} works
  * @property {Set<Partitions>} groups
- * @property {string[]} features of the member
  * @property {boolean} hasAbandonedWork
  * @property {boolean} closing
  * @property {boolean} closed
@@ -308,12 +307,11 @@ export class Partitions {
    */
   async #readFree(place) {
     const held = new Set(this.#runs.keys());
-    /** @type {{names?: string[], locks?: {lock: string}[], next?: string}} */
-    let page = {};
+    /** @type {{names: string[], next?: string}} */
+    let page = { names: [] };
     do {
-      const op = this.#context.features.includes('lock.names') ? 'lock.names' : 'lock.list';
-      page = await this.#context.link.call(op, { prefix: this.#prefix, after: page.next, count: 1_000 });
-      for (const name of page.names ?? page.locks?.map(({ lock }) => lock) ?? []) {
+      page = await this.#context.link.call('lock.names', { prefix: this.#prefix, after: page.next, count: 1_000 });
+      for (const name of page.names) {
         const [, partition, count] = /^(\d+)-of-(\d+)$/.exec(name.slice(this.#prefix.length))?.map(Number) ?? [];
         if (count === this.#count) {
           held.add(partition);

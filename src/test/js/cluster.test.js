@@ -111,17 +111,15 @@ test('a given name is familiar if it leads to the same cluster as a listed IP ad
   assert.equal(client.state, 'connected');
 });
 
-test('an upgrade that gives the cluster a new id costs no lease', async () => {
+test('a new id loses the leases, also after a member that has told none', async () => {
   await start('a', '');
-  change({ a: { cluster: 'shop' } }); // It has restarted in memory, with 0.5.0.
+  const lease = await client.locks.acquire('old', { ttl: 600_000 });
+  change({ a: { cluster: 'shop' } }); // It has restarted empty, and has no quorum yet.
   await time.pass(2_000);
-  const lease = await client.locks.acquire('kept', { ttl: 600_000 });
   change({ a: sameName });
   await time.pass(2_000);
 
-  assert.equal(client.state, 'connected');
-  assert.ok(lease.held());
-  assert.deepEqual(printed('error'), []);
+  assert.deepEqual([client.state, lease.held(), printed('error').length], ['connected', false, 1]);
 });
 
 test('the waits on a silent socket stay while there is no other, also after a change of a counter has failed', async () => {
@@ -139,7 +137,7 @@ test('the waits on a silent socket stay while there is no other, also after a ch
 
 test('a participant stops its partitions when the client follows, and joins again', async () => {
   members.on['lock.get'] = () => ({ holders: [{ holder: '', token: place }] });
-  members.on['lock.list'] = () => ({ locks: [] });
+  members.on['lock.names'] = () => ({ names: [] });
   let place;
   const grant = members.on['lock.acquire'];
   members.on['lock.acquire'] = args => {

@@ -22,7 +22,6 @@ const WAYS = {
 /** The members respond to pings and probes, but to no acquire or cancel. */
 beforeEach(async () => {
   members = new Members();
-  members.welcome = { ...members.welcome, features: ['cluster.health', 'renew.timeout'] };
   grant = members.on['lock.acquire'];
   Object.assign(members.on, { 'lock.acquire': silent, 'lock.cancel': silent, 'cluster.health': () => ({}) });
   await connected();

@@ -44,14 +44,9 @@ test('a downgrade whose socket ends is repeated over the next one', async () => 
   assert.deepEqual([outcome, lease.mode], [{ value: undefined }, 'shared']);
 });
 
-test('a refused downgrade changes nothing, and an older format is no reason to leave the member', async () => {
+test('a refused downgrade changes nothing', async () => {
   refuse('conflict');
   await assert.rejects(lease.downgrade(), { code: 'conflict' });
-  refuse({ code: 'unavailable', details: { format: 3 } });
-  for (let round = 0; round < 4; round++) {
-    await assert.rejects(lease.downgrade(), { code: 'unavailable', details: { format: 3 } });
-    await time.pass(600);
-  }
 
   assert.deepEqual([lease.mode, lease.held(), members.sockets.length], ['exclusive', true, 1]);
 });

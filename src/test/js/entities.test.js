@@ -113,7 +113,7 @@ test('a change of a counter is sent again only if a leaving member has not begun
 
 test('a type without a host costs no connection', async t => {
   const members = new Members();
-  members.welcome = { ...members.welcome, members: ['http://b:8080'], features: ['cluster.health'] };
+  members.welcome = { ...members.welcome, members: ['http://b:8080'] };
   members.on['entity.request'] = () => {
     throw { code: 'unavailable', details: { delivered: false } };
   };

@@ -16,7 +16,7 @@ const refusing = () => {
 };
 
 /** Connects to a member that answers these operations so. Later members work. */
-async function connectTo(answers, features = ['cluster.health', 'renew.timeout']) {
+async function connectTo(answers, features = []) {
   members = new Members();
   members.ttl = 10_000;
   members.welcome = { ...members.welcome, features };
@@ -144,8 +144,8 @@ test('a late renewal without a timeout leaves a member at its first report of no
   await movesBetween(1_000, 1_300);
 });
 
-test('a late renewal leaves a paused member of an older release 0.6 s after a ping', async () => {
-  await connectTo({ 'lock.renew': silent, ping: silent }, []);
+test('a late renewal leaves a paused member 0.6 s after a ping', async () => {
+  await connectTo({ 'lock.renew': silent, 'cluster.health': silent, ping: silent });
   const lease = await client.locks.acquire('a');
   watched(lease.renew());
 
@@ -202,16 +202,6 @@ test('the renewal of a short lease has the shortest timeout, and fails over at t
   assert.equal(members.sockets.length, 2);
 });
 
-test('a member of an older release gets neither a timeout nor a probe', async () => {
-  await connectTo({ 'lock.renew': silent }, ['cluster.health']);
-  await client.locks.acquire('a', { ttl: 10_000 });
-
-  await time.pass(8_000);
-
-  assert.equal(members.sockets.length, 2);
-  assert.equal(members.requests.some(({ op, args }) => op === 'cluster.health' || args?.timeout), false);
-});
-
 test('a late renewal is no reason to send a burst again', async () => {
   await connectTo({ 'lock.renew': silent, 'cluster.health': healthy });
   await client.locks.acquire('a', { ttl: 10_000 });
@@ -226,7 +216,7 @@ test('a late renewal is no reason to send a burst again', async () => {
 });
 
 test('a late renewal of many leases is a burst too', async () => {
-  await connectTo({ 'lock.renewAll': silent, 'cluster.health': healthy }, ['cluster.health', 'renew.timeout', 'lock.renewAll']);
+  await connectTo({ 'lock.renewAll': silent, 'cluster.health': healthy }, ['lock.renewAll']);
   await Promise.all(Array.from({ length: 300 }, (_, i) => client.locks.acquire(`a${i}`, { ttl: 10_000 })));
 
   await time.pass(9_500);

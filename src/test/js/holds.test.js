@@ -82,27 +82,6 @@ test('too long a hold, asked for before the member has told its bounds, gives th
   assert.equal(members.asked('lock.cancel').length, 1);
 });
 
-for (const [who, refusal] of [
-  ['an older member', { code: 'bad_request', message: 'after: unknown field (expected: one of lock, leaseId, token)' }],
-  ['details and another message', { code: 'bad_request', details: { field: 'after', unknown: true } }],
-  ['a cluster of format 3', { code: 'unavailable', details: { format: 3 } }],
-]) {
-  for (const [atLeast, passed, ttls] of [[90_000, 1_000, [89_000]], [31_000, 9_000, [30_000]], [20_000, 1_000, []]]) {
-    test(`with ${who}, a hold of ${atLeast} ms is left to the lease, which is never released plainly`, async () => {
-      members.on['lock.release'] = () => {
-        throw refusal;
-      };
-      const lease = await client.locks.acquire('a', { atLeast });
-      await time.pass(passed);
-      await Promise.all([lease.release(), client.close()]);
-      await time.pass(120_000);
-
-      assert.deepEqual(afters(), [atLeast - passed]);
-      assert.deepEqual(members.asked('lock.renew').map(({ args }) => args.ttl), ttls);
-    });
-  }
-}
-
 test('a leader whose lock is only kept does not lead', async () => {
   const document = { lock: 'election/e', holders: [{ holder: 'x', token: 1 }] };
   members.on['watch.start'] = ({ topics }) => ({ watching: topics, state: { [topics[0]]: document } });
@@ -149,4 +128,12 @@ test('a number that JSON cannot hold is refused, and does not become the default
   await assert.rejects(client.locks.acquire('a', { ttl: NaN }), { code: 'bad_request', message: /ttl: NaN/ });
 
   assert.deepEqual(members.asked('lock.acquire'), []);
+});
+
+test('close under work does not renew a lease that outlasts its hold', async () => {
+  client.locks.request('a', { ttl: 60_000, atLeast: 30_000 }, () => new Promise(() => {}));
+  await time.pass(0);
+  await Promise.all([client.close(), time.pass(14_000)]);
+
+  assert.deepEqual([afters(), members.asked('lock.renew')], [[], []]);
 });

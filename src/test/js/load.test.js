@@ -88,7 +88,7 @@ test('a new socket gets all leases at once, in requests that fit its frame in by
   assert.ok(bundles().length <= 10 && members.requests.every(request => bytes(request) <= 2_048));
 });
 
-test('an unanswered request is repeated lease by lease at an older member', async () => {
+test('an unanswered request is repeated lease by lease at a member without lock.renewAll', async () => {
   members.on['lock.renewAll'] = silence;
   await take(3);
   await time.pass(10_100);

@@ -33,7 +33,7 @@ const numbered = (prefix, length) => Array.from({ length }, (_, number) => `${pr
 /** Starts partitions of which this client is the only participant. */
 async function partitions(handler) {
   members.on['lock.get'] = ({ lock }) => ({ holders: [{ token: 101 + asked('lock.acquire').lastIndexOf(lock) }] });
-  members.on['lock.list'] = () => ({ locks: [] });
+  members.on['lock.names'] = () => ({ names: [] });
   const group = client.locks.partitions('p', 2, handler);
   await time.pass(100);
   assert.equal(group.running().size, 2);

@@ -48,23 +48,18 @@ test('a partition that stays free is adopted, unless it failed here, and is offe
   assert.equal(share.limit, 3);
 });
 
-for (const [what, error] of [
-  ['only the text of an older member', { message: 'the lock is in use with mode permit and limit 10008' }],
-  ['details and another message', { details: { limit: 10_008 } }],
-]) {
-  test(`a conflict with ${what} names the count of the group`, async t => {
-    t.mock.method(console, 'warn', () => {});
-    const members = new Members();
-    members.on['lock.acquire'] = () => {
-      throw { code: 'conflict', ...error };
-    };
-    const client = connect('http://a:8080', { WebSocket: members.WebSocket });
-    await settle();
+test('a conflict names the count of the group', async t => {
+  t.mock.method(console, 'warn', () => {});
+  const members = new Members();
+  members.on['lock.acquire'] = () => {
+    throw { code: 'conflict', details: { limit: 10_008 } };
+  };
+  const client = connect('http://a:8080', { WebSocket: members.WebSocket });
+  await settle();
 
-    const partitions = client.locks.partitions('work', 4, { start() {}, stop() {} });
-    const refused = assert.rejects(partitions.ready(), { message: 'count: 4 (expected: 8, with which work runs now)' });
-    await time.pass(100);
-    await refused;
-    await Promise.all([client.close(), time.pass(3_500)]);
-  });
-}
+  const partitions = client.locks.partitions('work', 4, { start() {}, stop() {} });
+  const refused = assert.rejects(partitions.ready(), { message: 'count: 4 (expected: 8, with which work runs now)' });
+  await time.pass(100);
+  await refused;
+  await Promise.all([client.close(), time.pass(3_500)]);
+});

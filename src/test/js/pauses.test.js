@@ -14,7 +14,6 @@ const silent = () => undefined;
 /** The first member responds to no acquire or probe. Later members work. */
 beforeEach(() => {
   members = new Members();
-  members.welcome = { ...members.welcome, features: ['cluster.health', 'renew.timeout'] };
   grant = members.on['lock.acquire'];
   members.on['lock.acquire'] = (args, socket) => (socket === members.sockets[0] ? undefined : grant(args));
   client = connect(['http://a:8080', 'http://b:8080'], { WebSocket: members.WebSocket });

@@ -34,7 +34,7 @@ class Group {
       'lock.renew': args => Object.assign(own(args), { until: time.millis + 10_000 }) && renew({ ...args, ttl: 10_000 }),
       'lock.release': args => Object.assign(own(args), { until: 0 }) && release(args),
       'lock.get': ({ lock }) => ({ holders: this.#live().filter(lease => lease.lock === lock) }),
-      'lock.list': () => ({ locks: this.#live() }),
+      'lock.names': () => ({ names: this.#live().map(({ lock }) => lock) }),
     });
     const client = connect('http://a:8080', { WebSocket: members.WebSocket });
     this.clients.push(client);

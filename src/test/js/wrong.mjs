@@ -206,10 +206,7 @@ const WRONG = {
     changing({
       back: message => (message.event === 'welcome' ? { ...message, data: { ...message.data, clusterId: undefined } } : message),
     }),
-  'never-probing': () =>
-    changing({
-      back: message => (message.event === 'welcome' ? { ...message, data: { ...message.data, features: [] } } : message),
-    }),
+  'never-probing': () => changing({ out: message => (message.op === 'cluster.health' ? null : message) }),
   trusting: () =>
     changing({ out: (message, socket) => (message.op === 'cluster.health' ? swallow(message, socket) : message) }),
 };

@@ -31,7 +31,6 @@ def cut_off(op, args):
 class ScriptedMember:
     def __init__(self, script, others=()):
         self.script = script
-        self.features = ["cluster.health", "renew.timeout", "lock.renewAll"]
         self.welcome = {}  # What the welcome says otherwise. With None, there is none.
         self.refuses = False
         self.connections = 0
@@ -85,7 +84,7 @@ class ScriptedMember:
 
     def _converse(self, socket):
         limits = {"ttl": {"min": 100, "max": 86_400_000}, "wait": {"max": 3_600_000}}
-        welcome = {"cluster": "test", "members": self._others, "features": self.features, **limits}
+        welcome = {"cluster": "test", "members": self._others, "features": ["lock.renewAll"], **limits}
         with suppress(ConnectionClosed):
             socket.send(json.dumps({"event": "hello", "data": {"frame": 65536, "authenticated": True}}))
             if self.welcome is not None:

@@ -10,13 +10,16 @@ from carabiner_client import AccessError, Client, UnavailableError
 from scripted import working
 
 # Client("http://127.0.0.1:8080", holder="stored")
-PICKLE_OF_0_5_0 = (
-    b"ccopy_reg\n_reconstructor\np0\n(ccarabiner_client._client\nClient\np1\nc__builtin__\nobject\np2\n"
-    b"Ntp3\nRp4\n(dp5\nV_engines\np6\n(dp7\nsV_closed\np8\nI00\nsV_settings\np9\ng0\n(ccarabiner_client._s"
-    b"ettings\nSettings\np10\ng2\nNtp11\nRp12\n(dp13\nVaddresses\np14\n(lp15\ng0\n(ccarabiner_client._set"
-    b"tings\nAddress\np16\ng2\nNtp17\nRp18\n(dp19\nVhost\np20\nV127.0.0.1\np21\nsVport\np22\nI8080\nsVsecure"
-    b"\np23\nI00\nsVpath\np24\nV/v1/ws\np25\nsbasVcredential\np26\nNsVholder\np27\nVstored\np28\nsVdiscover"
-    b"\np29\nI01\nsVuses_tls\np30\nI00\nsV_tls\np31\nNsbsb."
+PICKLE_OF_0_6_0 = (
+    b"ccopy_reg\n_reconstructor\np0\n(ccarabiner_client._client\nClient\np1\nc__builtin__\nobject\np2\nNtp3\nRp4"
+    b"\n(dp5\nV_engines\np6\n(dp7\nsV_closed\np8\nI00\nsV_settings\np9\ng0\n(ccarabiner_client._settings\nSettin"
+    b"gs\np10\ng2\nNtp11\nRp12\n(dp13\nVaddresses\np14\n(lp15\ng0\n(ccarabiner_client._settings\nAddress\np16\ng"
+    b"2\nNtp17\nRp18\n(dp19\nVhost\np20\nV127.0.0.1\np21\nsVport\np22\nI8080\nsVsecure\np23\nI00\nsVpath\np24\nV"
+    b"/v1/ws\np25\nsbasVcredential\np26\nNsVholder\np27\nVstored\np28\nsVdiscover\np29\nI01\nsVuses_tls\np30\nI0"
+    b"0\nsV_tls\np31\nNsbsV_cluster\np32\ng0\n(ccarabiner_client._cluster\nOwnCluster\np33\ng2\nNtp34\nRp35\n(dp"
+    b"36\nV_given\np37\ng15\nsV_own\np38\nNsV_last_member_had_id\np39\nI00\nsV_familiar\np40\nc__builtin__\nset\n"
+    b"p41\n((lp42\ntp43\nRp44\nsV_listed\np45\n(dp46\nsV_elsewhere\np47\n(dp48\nsV_elsewhere_since\np49\nFinf\ns"
+    b"V_warned\np50\n(dp51\nsbsb."
 )
 
 
@@ -60,7 +63,7 @@ def test_pickle_of_a_release_opens(scripted):
     member = scripted(working)
     port = member.url.rpartition(":")[2]
 
-    with pickle.loads(PICKLE_OF_0_5_0.replace(b"8080", port.encode())) as client:
+    with pickle.loads(PICKLE_OF_0_6_0.replace(b"8080", port.encode())) as client:
         client.acquire("a").release()
 
     assert member.received("lock.acquire")[0]["holder"] == "stored"

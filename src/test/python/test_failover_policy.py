@@ -16,9 +16,9 @@ RENEWAL = {"timeout": 4000}
 class Timeline:
     """A member that answers only pings and probes, unless a test does more."""
 
-    def __init__(self, health=HEALTHY, *, pongs=True, has_others=True, features=("cluster.health", "renew.timeout")):
+    def __init__(self, health=HEALTHY, *, pongs=True, has_others=True):
         self.now = 0
-        self.policy = FailoverPolicy(features.__contains__, self.now)
+        self.policy = FailoverPolicy(self.now)
         self.pings, self.probes = [], []
         self._health = itertools.cycle(health if isinstance(health, list) else [health])
         self._pongs, self._has_others = pongs, has_others
@@ -88,14 +88,6 @@ def test_probes_end_with_the_lateness():
     assert member.probes == [1]
 
 
-def test_older_member_is_neither_probed_nor_trusted():
-    member = Timeline(features=["cluster.health"])
-    member.send("lock.release")
-
-    assert member.run() == (4, "is not responding")
-    assert member.probes == []
-
-
 @pytest.mark.parametrize(
     ("health", "has_others", "verdict"),
     [
@@ -116,15 +108,11 @@ def test_trust_ends_with_three_probes_in_a_row_without_a_quorum(health, has_othe
     ("options", "op", "error", "left_at"),
     [
         ({}, "lock.acquire", UNAVAILABLE, 6.4),
-        ({"features": []}, "lock.acquire", UNAVAILABLE, 1.4),
         ({"has_others": False}, "lock.acquire", UNAVAILABLE, None),
-        ({}, "lock.acquire", CarabinerError("unavailable", "", {"format": 3}), None),
         ({}, "lock.acquire", CarabinerError("internal", ""), None),
         ({}, "counter.add", CarabinerError("internal", ""), 6.4),
         ({}, "entity.request", CarabinerError("unavailable", "", {"delivered": False}), None),
         ({}, "entity.request", CarabinerError("unavailable", "", {"delivered": False, "noQuorum": True}), 6.4),
-        ({"features": []}, "entity.request", CarabinerError("unavailable", "", {"delivered": False}), 1.4),
-        ({"features": []}, "entity.request", CarabinerError("unavailable", "", {"loadFailed": True}), None),
     ],
 )
 def test_member_that_keeps_refusing_is_left(options, op, error, left_at):
@@ -135,11 +123,11 @@ def test_member_that_keeps_refusing_is_left(options, op, error, left_at):
 
 
 def test_refusals_count_only_from_three_in_a_row():
-    member = Timeline(features=[])
+    member = Timeline()
     for outcome in [UNAVAILABLE, UNAVAILABLE, CarabinerError("held", "")] * 2:
         member.exchange("lock.acquire", outcome)
 
-        assert member.run(2) is None
+        assert member.run(7) is None
 
 
 @pytest.mark.parametrize(

@@ -68,14 +68,6 @@ def test_name_leads_elsewhere_only_with_most_of_its_ip_addresses_of_one_version(
     assert follows(connected("a"), at("a", BANK, ip="x"), dead_ips=["::1"])
 
 
-def test_new_id_after_a_member_without_one_loses_no_lease():
-    cluster = connected("a")
-    cluster.found_own(at("a", Identity("shop", None)))
-    assert cluster.follow(NEW) is None
-    cluster.found_own(at("a", NEW))
-    assert cluster.follow(OWN).endswith("its leases are lost")
-
-
 def test_address_beside_the_own_cluster_is_not_familiar_until_it_is_listed_again():
     cluster, other = connected("abc", "bx"), at("b", NEW, ip="x")
     cluster.found_other(other, 0)
@@ -94,14 +86,14 @@ def test_following_starts_anew():
 
 
 def test_missing_id_matches_by_name_and_the_first_id_stays():
-    cluster, old = OwnCluster(addresses("ab")), Identity("shop", None)
-    cluster.found_own(at("a", old))
+    cluster, unknown = OwnCluster(addresses("ab")), Identity("shop", None)
+    cluster.found_own(at("a", unknown))
     assert cluster.matches(NEW)
     assert not cluster.matches(Identity("bank", None))
     assert cluster.warning(at("b", BANK)).endswith("bank (id new); this client keeps to shop")
     cluster.found_own(at("a", OWN))
-    cluster.found_own(at("a", old))
-    assert cluster.matches(old)
+    cluster.found_own(at("a", unknown))
+    assert cluster.matches(unknown)
     assert not cluster.matches(NEW)
 
 

@@ -131,8 +131,7 @@ def test_first_renewal_that_takes_longer_than_the_ttl_starts_no_block(scripted):
         until(lambda: member.received("lock.cancel"))
 
 
-@pytest.mark.parametrize("features", [["cluster.health", "renew.timeout"], []], ids=["today", "without probes"])
-def test_one_refusal_before_a_long_wait_causes_no_failover(scripted, features):
+def test_one_refusal_before_a_long_wait_causes_no_failover(scripted):
     def script(op, args):
         if op != "lock.acquire":
             return working(op, args)
@@ -140,7 +139,6 @@ def test_one_refusal_before_a_long_wait_causes_no_failover(scripted, features):
 
     other = scripted(working)
     member = scripted(script, [other])
-    member.features = features
     with ThreadPoolExecutor() as pool, Client(member.url) as client:
         acquiring = pool.submit(client.acquire, "a")
         until(lambda: len(member.received("ping")) >= 7 or acquiring.done())  # Over 8 s.

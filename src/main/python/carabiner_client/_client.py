@@ -113,10 +113,6 @@ class Client:
     def __getstate__(self) -> dict[str, Any]:
         return {**vars(self), "_engines": {}, "_cluster": self._cluster.copy()}
 
-    def __setstate__(self, state: dict[str, Any]) -> None:
-        self._cluster = OwnCluster(state["_settings"].addresses)  # A pickle of 0.5.0 has none.
-        vars(self).update(state)
-
     def __del__(self) -> None:
         """Ends the thread of a client that nobody can use any more. Each wait and lease keeps its client alive."""
         for engine in getattr(self, "_engines", {}).values():  # Absent after a call with a wrong keyword.

@@ -17,7 +17,7 @@ _MEMORY_LIMIT = 256
 
 class Identity(NamedTuple):
     name: str
-    id: str | None  # Members up to 0.5.0 tell none, so the name alone decides for them.
+    id: str | None  # A member tells none before its first quorum. The name alone decides then.
 
     def matches(self, other: Identity) -> bool:
         return self.name == other.name and (not self.id or not other.id or self.id == other.id)
@@ -45,7 +45,6 @@ class OwnCluster:
     def __init__(self, given: list[Address]) -> None:
         self._given = given
         self._own: Identity | None = None
-        self._last_member_had_id = False
         self._familiar: set[Address] = set()  # Given addresses at which the own cluster has answered, or that it lists.
         self._listed: dict[Address, None] = {}  # All that it has listed, because a given name may resolve to them.
         self._elsewhere: dict[Answer, None] = {}  # The members of other clusters that were met in this outage.
@@ -55,7 +54,7 @@ class OwnCluster:
     def copy(self) -> OwnCluster:
         """Any thread may call this, because each of these steps is atomic."""
         twin = OwnCluster(self._given)
-        twin._own, twin._last_member_had_id = self._own, self._last_member_had_id
+        twin._own = self._own
         twin._familiar, twin._listed = self._familiar.copy(), self._listed.copy()
         return twin
 
@@ -66,7 +65,6 @@ class OwnCluster:
         """Ends the outage."""
         if self._own is None or answer.cluster.id:
             self._own = answer.cluster
-        self._last_member_had_id = bool(answer.cluster.id)
         for other in self._elsewhere:  # Those clusters run beside the own one.
             self._familiar.discard(other.address)
             self._listed.pop(other.resolved, None)
@@ -103,12 +101,10 @@ class OwnCluster:
             chosen += [other for other in given if other.cluster.name == self._own.name and self._is_familiar(other)]
         return next(iter(chosen), None)
 
-    def follow(self, cluster: Identity) -> str | None:
-        """Returns an error to log, if all leases are lost."""
+    def follow(self, cluster: Identity) -> str:
+        """Returns an error to log."""
         former, self._own = self._own, cluster
         self._familiar, self._listed = set(), {}
-        if former and former.name == cluster.name and not self._last_member_had_id:
-            return None  # That member may have been of this cluster already, so the renewals decide.
         return f"this client now uses the cluster {cluster} instead of {former}; its leases are lost"
 
     def _has_majority(self, cluster: Identity, given: list[Answer], ips: dict[Address, list[str]]) -> bool:

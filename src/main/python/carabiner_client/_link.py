@@ -105,8 +105,8 @@ class Link:
     async def _use(self, socket: Socket) -> None:
         log.debug("connected to %s", socket.address)
         cluster = socket.answer.cluster
-        if not self._cluster.matches(cluster) and (loss := self._cluster.follow(cluster)):
-            log.error("%s", loss)
+        if not self._cluster.matches(cluster):
+            log.error("%s", self._cluster.follow(cluster))
             self._on_follow()
         self._cluster.found_own(socket.answer)
         self.socket = socket

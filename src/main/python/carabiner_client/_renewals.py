@@ -4,7 +4,6 @@ import asyncio
 from collections.abc import Callable
 
 from ._errors import CarabinerError, Json, Outcome, parse_failure
-from ._requester import RESPONSE_TIMEOUT
 from ._socket import Socket, encode
 from ._terms import millis
 
@@ -23,20 +22,17 @@ class Renewals:
 
     def send(self, socket: Socket, lease: Json, ttl: float, respond: Callable[[Outcome], None]) -> float:
         """Returns after how many seconds the renewal counts as unanswered (H3)."""
-        if socket.offers("renew.timeout"):
-            timeout = min(max(ttl * 2 / 3, _LEAST_TIMEOUT), _LONGEST_TIMEOUT)
-            options, unanswered = {"timeout": millis(timeout)}, timeout + 1
-        else:
-            options, unanswered = {}, min(RESPONSE_TIMEOUT, ttl / 5)
+        timeout = min(max(ttl * 2 / 3, _LEAST_TIMEOUT), _LONGEST_TIMEOUT)
+        options = {"timeout": millis(timeout)}
         if ttl < _LEAST_BULK_TTL or not socket.offers("lock.renewAll"):
             socket.send("lock.renew", lease | options, respond)
         else:
-            key = socket, unanswered
+            key = socket, timeout
             if key not in self._batches:
                 self._batches[key] = _Batch(socket, options)
                 asyncio.get_running_loop().call_later(_GATHERING_DELAY, lambda: self._batches.pop(key).flush())
             self._batches[key].add(lease, respond)
-        return unanswered
+        return timeout + 1
 
 
 class _Batch:

@@ -63,7 +63,7 @@ class Socket(asyncio.Protocol):
         self.on_event: Callable[[str, Json], None] = lambda name, data: None
         self.identity: Json = {}  # The result of `auth`.
         self.has_siblings = False  # Whether its host has further IP addresses.
-        self.failover = FailoverPolicy(self.offers, now())
+        self.failover = FailoverPolicy(now())
         self._pending: dict[int, tuple[str, Callable[[Outcome], None]]] = {}
         self._protocol = ClientProtocol(
             parse_uri(str(address)), subprotocols=_SUBPROTOCOLS, max_size=_RESPONSE_BYTES_LIMIT, logger=_frame_log

@@ -25,7 +25,7 @@ public record HttpMember(String url) {
         return send(request("/v1/cluster")).getJsonObject("raft");
     }
 
-    /** Returns {@code clusterId} of {@code /v1/cluster}; null for a member of 0.5.0 or older. */
+    /** Returns {@code clusterId} of {@code /v1/cluster}; null before the member's first quorum. */
     public @Nullable String clusterId() {
         return send(request("/v1/cluster")).getString("clusterId");
     }

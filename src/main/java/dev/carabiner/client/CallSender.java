@@ -116,9 +116,6 @@ final class CallSender {
             calls.remove(id).ifPresent(this::giveUp);
             return;
         }
-        if (request.renews() && !connection.announced().takesTimeouts()) {
-            request.dropTimeout();
-        }
         messageOrRefuse(id, request, now).ifPresent(message -> {
             request.sent(now);
             connection.send(message);

@@ -13,7 +13,7 @@ public record ClientHealth(Status status, String reason) {
         UP,
         /** It has no member, or its member has no quorum or does not respond. */
         DOWN,
-        /** Its member is of release 0.3.0 or older, or a limit has refused the check. */
+        /** A limit has refused the check. */
         UNKNOWN
     }
 }

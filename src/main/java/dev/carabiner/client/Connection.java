@@ -160,7 +160,7 @@ final class Connection implements Dialer.Successor {
     private Up up(MemberSocket socket, MemberProfile announced) {
         long now = loop.ticker().nanoTime();
         CredentialRenewal renewal = new CredentialRenewal(socket, announced, authentication, now);
-        return new Up(socket, announced, new FailoverPolicy(announced::takesTimeouts), renewal);
+        return new Up(socket, announced, new FailoverPolicy(announced::hasWelcome), renewal);
     }
 
     @Override
@@ -235,7 +235,7 @@ final class Connection implements Dialer.Successor {
     }
 
     private void keepTo(Answer member) {
-        if (own.losesLeasesIn(member.cluster())) {
+        if (own.isAnother(member.cluster())) {
             LOG.log(
                     Level.ERROR,
                     "this client now uses the cluster {0} instead of {1}; its leases are lost",

@@ -18,16 +18,19 @@ final class FailoverPolicy {
     /** The same for a member that is merely slow. */
     private static final Duration SLOW_REFUSAL_PERIOD = Duration.ofSeconds(6);
 
-    private final BooleanSupplier takesProbes;
+    private final BooleanSupplier hasJoined;
 
     // Owned by the context of the link.
     private final HealthProbe probe = new HealthProbe();
     private int refusals;
     private long refusedSinceNanos;
 
-    /** @param takesProbes whether the member lets a probe pass its queues, which its welcome tells */
-    FailoverPolicy(BooleanSupplier takesProbes) {
-        this.takesProbes = takesProbes;
+    /**
+     * @param hasJoined whether the member has sent its welcome. One that is still joining refuses a
+     *     probe without {@code noQuorum}, and would pass for merely slow
+     */
+    FailoverPolicy(BooleanSupplier hasJoined) {
+        this.hasJoined = hasJoined;
     }
 
     void onResponse(boolean unavailable, long nowNanos) {
@@ -52,7 +55,7 @@ final class FailoverPolicy {
         if (calls.anyOverdueAt(nowNanos, HealthProbe.DELAY)) {
             probe.doubt();
         }
-        return takesProbes.getAsBoolean() && probe.takeRequest(nowNanos);
+        return hasJoined.getAsBoolean() && probe.takeRequest(nowNanos);
     }
 
     boolean keepsRefusing(long nowNanos) {
@@ -81,6 +84,6 @@ final class FailoverPolicy {
     }
 
     private boolean isMerelySlow(long nowNanos) {
-        return takesProbes.getAsBoolean() && probe.trustsMemberAt(nowNanos);
+        return hasJoined.getAsBoolean() && probe.trustsMemberAt(nowNanos);
     }
 }

@@ -2,7 +2,6 @@ package dev.carabiner.client;
 
 import dev.carabiner.internal.protocol.AcquireArgs;
 import dev.carabiner.internal.protocol.Op;
-import dev.carabiner.internal.protocol.RenewalTimeout;
 import dev.carabiner.internal.protocol.WelcomeDocument;
 import io.vertx.core.json.JsonObject;
 
@@ -49,11 +48,6 @@ final class MemberProfile {
 
     boolean offers(String feature) {
         return WelcomeDocument.offers(welcome, feature);
-    }
-
-    /** Whether the member takes a timeout for renewals. Only such a member lets a probe pass its queues. */
-    boolean takesTimeouts() {
-        return offers(RenewalTimeout.FEATURE);
     }
 
     /** Whether a request of this length is within the limit, if the member has announced one. */

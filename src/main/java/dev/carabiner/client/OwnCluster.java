@@ -70,7 +70,6 @@ final class OwnCluster {
     private final Map<Address, Answer> strangers = new LinkedHashMap<>();
 
     private long firstStrangerNanos;
-    private boolean lastMemberHadId;
 
     OwnCluster(List<Address> given) {
         this.given = Set.copyOf(given);
@@ -131,14 +130,6 @@ final class OwnCluster {
                 && (!round.anySilent() || nowNanos - firstStrangerNanos >= SILENCE_TIMEOUT.toNanos());
     }
 
-    /**
-     * Whether this cluster is sure to have none of the client's leases. A member without an id may have been
-     * of this cluster already, before an upgrade gave it one. Then the renewals decide.
-     */
-    boolean losesLeasesIn(ClusterIdentity cluster) {
-        return isAnother(lastMemberHadId ? cluster : cluster.withoutId());
-    }
-
     /** Records that the client uses this member, which ends the outage. */
     void keepTo(Answer member) {
         if (isAnother(member.cluster())) {
@@ -148,9 +139,8 @@ final class OwnCluster {
         // These belong to a cluster that runs beside the own one, so an answer there proves no restart.
         strangers.values().forEach(stranger -> stranger.aliases().forEach(familiar::remove));
         strangers.clear();
-        // A member of 0.5.0 has no id, but its cluster keeps the one that it had.
+        // A member tells no id before its first quorum, so the known one stays.
         identity = identity.filter(own -> own.id().isPresent()).or(() -> Optional.of(member.cluster()));
-        lastMemberHadId = member.cluster().id().isPresent();
         addFamiliar(member.aliases());
     }
 

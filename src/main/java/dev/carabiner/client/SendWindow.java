@@ -17,10 +17,10 @@ import java.util.stream.Stream;
  * Decides which call goes over the socket next, so that the client stays at most {@link #SIZE}
  * calls ahead of its member's reading. Pure; owned by the context of the link.
  *
- * <p>A member reads only a little ahead of {@code limits.rate}, and an older one not at all. Behind
- * thousands of waits, a renewal would come too late, and the member would seem silent. So the
- * backlog stays here, and follows the ordering rule (see the page Architecture). A renewal, or a
- * call with a token, takes the earlier calls for its lease along. Any other waits behind them.
+ * <p>A member reads only a little ahead of {@code limits.rate}. Behind thousands of waits, a
+ * renewal would come too late, and the member would seem silent. So the backlog stays here, and
+ * follows the ordering rule (see the page Architecture). A renewal, or a call with a token, takes
+ * the earlier calls for its lease along. Any other waits behind them.
  *
  * <p>A response shows that its call was read. A wait may get none for an hour, so a client whose
  * window is full sends a {@code ping} request, whose response confirms all earlier calls.

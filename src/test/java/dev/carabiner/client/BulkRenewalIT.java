@@ -34,7 +34,7 @@ final class BulkRenewalIT {
     }
 
     @Test
-    void renewals_fitIntoTheFrameOfAMemberThatAnnouncesThem_andGoAloneToAnOlderOne() {
+    void renewals_fitIntoTheFrameOfAMemberThatAnnouncesThem_andGoAloneToOneThatDoesNot() {
         FakeMember member = new FakeMember(vertx);
         member.greet(socket -> {
             FakeMember.say(socket, JsonObject.of("event", "hello", "data", JsonObject.of("frame", FRAME)));

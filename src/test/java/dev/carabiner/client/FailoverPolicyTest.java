@@ -62,6 +62,17 @@ final class FailoverPolicyTest {
         assertThat(policy.isOverdue(calls, nanos(millis))).isEqualTo(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, true", "true, false"})
+    void keepsRefusing_afterASecond_onlyAtAMemberThatHasNotJoined(boolean hasJoined, boolean expected) {
+        FailoverPolicy policy = new FailoverPolicy(() -> hasJoined);
+        for (long millis = 0; millis <= 1_200; millis += 600) {
+            policy.onResponse(true, nanos(millis));
+        }
+
+        assertThat(policy.keepsRefusing(nanos(1_200))).isEqualTo(expected);
+    }
+
     private static long nanos(long millis) {
         return Duration.ofMillis(millis).toNanos();
     }

@@ -79,16 +79,6 @@ final class OwnClusterTest {
     }
 
     @Test
-    void newId_afterAMemberWithoutOne_losesNoLease() {
-        assertThat(own.losesLeasesIn(SAME_NAME)).isTrue();
-
-        own.keepTo(at("a", OWN.withoutId()));
-
-        assertThat(own.losesLeasesIn(SAME_NAME)).isFalse();
-        assertThat(own.losesLeasesIn(OTHER_NAME)).isTrue();
-    }
-
-    @Test
     void follows_whileTheOwnClusterAnswersAnywhere_never() {
         Round round = round(false, at("a", SAME_NAME), at("b", SAME_NAME), at("c", SAME_NAME), at("e", OWN));
 

@@ -202,13 +202,13 @@ final class ReconnectingSocketIT {
     }
 
     @Test
-    void health_atASilentOrOldMember_isDownOrUnknown() {
+    void health_atASilentOrBusyMember_isDownOrUnknown() {
         HealthCheck check = new HealthCheck(openedToBoth());
         assertThat(check.run().join())
                 .isEqualTo(new ClientHealth(ClientHealth.Status.DOWN, "the member did not respond within 2 s"));
 
         List.of(first, second)
-                .forEach(member -> member.answer((socket, request) -> FakeMember.fail(socket, request, "bad_request")));
+                .forEach(member -> member.answer((socket, request) -> FakeMember.fail(socket, request, "too_many")));
         TestCluster.awaitUntil("unknown", () -> check.run().join().status() == ClientHealth.Status.UNKNOWN);
     }
 

@@ -21,19 +21,17 @@ final class SlowMemberIT {
     private static final String HEALTH = "cluster.health";
 
     private FakeMember first;
-    /** Runs an older release. */
     private FakeMember second;
-
     private ReconnectingSocket link;
 
     @BeforeEach
     void connect(Vertx vertx) {
         first = new FakeMember(vertx);
         second = new FakeMember(vertx);
-        first.greet(socket -> FakeMember.say(
-                socket,
-                JsonObject.of("event", "welcome", "data", JsonObject.of("features", WelcomeDocument.FEATURES))));
-        second.greet(socket -> FakeMember.say(socket, JsonObject.of("event", "welcome", "data", JsonObject.of())));
+        JsonObject welcome =
+                JsonObject.of("event", "welcome", "data", JsonObject.of("features", WelcomeDocument.FEATURES));
+        first.greet(socket -> FakeMember.say(socket, welcome));
+        second.greet(socket -> FakeMember.say(socket, welcome));
         second.echo();
         link = new ReconnectingSocket(
                 vertx,
@@ -72,12 +70,11 @@ final class SlowMemberIT {
     }
 
     @Test
-    void member_thatIsStuck_isLeftAfterOneProbe_andAnOlderOneGetsNoTimeout() {
+    void member_thatIsStuck_isLeftAfterOneProbe() {
         JsonObject echoed = TestCluster.await(renew(60_000));
 
         assertThat(first.asked(HEALTH)).hasSize(1);
-        assertThat(first.asked("lock.renew").get(0).getLong("timeout")).isEqualTo(60_000);
-        assertThat(echoed.fieldNames()).containsExactly("lock", "leaseId");
+        assertThat(echoed.getLong("timeout")).isEqualTo(60_000);
     }
 
     @Test

@@ -9,21 +9,10 @@ import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.holder.lease.ServiceErrors;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 final class JobTtlTest {
     private static final Duration MIN = Duration.ofMillis(100);
-
-    static Stream<OperationFailure> refusals() {
-        return Stream.of(
-                new OperationFailure(
-                        ErrorCode.BAD_REQUEST, "ttl: 1 (expected: an integer, milliseconds, 100 to 60000)"),
-                new OperationFailure(
-                        ErrorCode.BAD_REQUEST, "reworded", JsonObject.of("field", "ttl", "min", 100, "max", 60_000)));
-    }
 
     private static Duration within(Duration lockAtMostFor, OperationFailure refusal) throws InterruptedException {
         return JobTtl.within(lockAtMostFor, ttl -> {
@@ -34,9 +23,11 @@ final class JobTtlTest {
         });
     }
 
-    @ParameterizedTest
-    @MethodSource("refusals")
-    void within_outOfRange_roundsUpOrNamesTheMaximum(OperationFailure refusal) throws InterruptedException {
+    @Test
+    void within_outOfRange_roundsUpOrNamesTheMaximum() throws InterruptedException {
+        OperationFailure refusal = new OperationFailure(
+                ErrorCode.BAD_REQUEST, "reworded", JsonObject.of("field", "ttl", "min", 100, "max", 60_000));
+
         assertThat(within(Duration.ofMillis(1), refusal)).isEqualTo(MIN);
         assertThatThrownBy(() -> within(Duration.ofMinutes(2), refusal))
                 .hasMessage("lockAtMostFor: 2m (expected: at most 1m, the members' locks.ttl.max)");

@@ -6,10 +6,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Creates the failures for malformed input, all in one form: {@code field: value (expected: ...)}.
- * Clients up to 0.2.0 parse these messages, so the wording must not change.
- */
+/** Creates the failures for malformed input, all in one form: {@code field: value (expected: ...)}. */
 public final class BadRequests {
     /** How many UTF-16 units of a value to show: enough to recognise it, too few to flood a log. */
     private static final int SHOWN_LIMIT = 64;

@@ -6,7 +6,7 @@ import java.util.Optional;
 /**
  * Tells one cluster from another, whose locks exclude nobody in the first.
  *
- * @param id lasts as long as the registers do; empty for a member of 0.5.0 or older
+ * @param id lasts as long as the registers do; empty before the member's first quorum
  */
 public record ClusterIdentity(String name, Optional<String> id) {
     /** The field with the id, in {@code welcome} and {@code cluster.get}. */

@@ -21,7 +21,7 @@ public record EntityArgs(String entity, String key, Object message, Duration max
     public static final String DELIVERED = "delivered";
 
     /** The field in the details of {@code unavailable} that says that a host could not load the entity. */
-    public static final String LOAD_FAILED = "loadFailed";
+    private static final String LOAD_FAILED = "loadFailed";
 
     private static final Duration WAIT_LIMIT = Duration.ofMinutes(10);
     private static final int KEY_LIMIT = 1_024;

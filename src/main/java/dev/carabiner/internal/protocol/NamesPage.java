@@ -4,7 +4,6 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The result of {@code lock.names}.
@@ -16,12 +15,10 @@ public record NamesPage(List<String> names, Optional<String> next) {
         names = List.copyOf(names);
     }
 
-    /** Reads the result of {@code lock.names} or of {@code lock.list}. */
     public static NamesPage parse(JsonObject json) {
-        Stream<String> names = json.containsKey("names")
-                ? json.getJsonArray("names").stream().map(String.class::cast)
-                : json.getJsonArray("locks").stream().map(lock -> ((JsonObject) lock).getString("lock"));
-        return new NamesPage(names.toList(), Optional.ofNullable(json.getString("next")));
+        List<String> names =
+                json.getJsonArray("names").stream().map(String.class::cast).toList();
+        return new NamesPage(names, Optional.ofNullable(json.getString("next")));
     }
 
     public JsonObject toJson() {

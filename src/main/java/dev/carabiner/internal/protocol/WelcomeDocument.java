@@ -25,7 +25,7 @@ public record WelcomeDocument(
     /** A client that wants that event offers this as a further subprotocol. */
     public static final String MEMBERS_SUBPROTOCOL = "carabiner.members";
 
-    /** The features that older releases lack. A client uses one only if it is announced. */
+    /** What a member announces. A client may test for any of these, so none can be dropped. */
     public static final List<String> FEATURES = List.of(
             Op.LOCK_RENEW_ALL.label(),
             Op.LOCK_NAMES.label(),

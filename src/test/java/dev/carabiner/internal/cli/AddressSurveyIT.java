@@ -61,7 +61,7 @@ final class AddressSurveyIT {
     }
 
     @Test
-    void cluster_withAnOlderMember_andASilentAddress_doesNotWarn() throws Exception {
+    void cluster_withAMemberWithoutAnId_andASilentAddress_doesNotWarn() throws Exception {
         try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             ClientOptions options = ClientOptions.of(
                     member(JsonObject.of("clusterId", "x")),

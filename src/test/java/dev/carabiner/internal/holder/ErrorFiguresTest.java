@@ -21,105 +21,54 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
-/** Tests that a holder finds the figures of an error in its details, or in an older member's message. */
+/** Tests that a holder finds the figures of an error in its details, whatever its message says. */
 final class ErrorFiguresTest {
     private static final LockOptions OPTIONS = LockOptions.defaults().withTtl(Duration.ofSeconds(9));
+    private static final String REWORDED = "reworded (from 1 to 2)";
 
     private final ManualHolder time = new ManualHolder();
     private final ScriptedLink link = new ScriptedLink(time);
     private final HolderLocks locks = link.locks("tester");
 
-    enum Member {
-        WITH_ONLY_THE_TEXT,
-        WITH_DETAILS_AND_ANOTHER_TEXT;
-
-        OperationFailure error(ErrorCode code, String text, JsonObject details) {
-            return this == WITH_ONLY_THE_TEXT
-                    ? new OperationFailure(code, text)
-                    : new OperationFailure(code, "reworded (from 1 to 2)", details);
-        }
-
-        OperationFailure outOfRange(String field, long max) {
-            return error(
-                    ErrorCode.BAD_REQUEST,
-                    field + ": 240000 (expected: an integer, milliseconds, 0 to " + max + ")",
-                    JsonObject.of("field", field, "min", 0, "max", max));
-        }
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void wait_tooLong_isSplitAtTheMaximum(Member member) {
+    @Test
+    void wait_tooLong_isSplitAtTheMaximum() {
         var _ = locks.acquire("jobs", OPTIONS.waitingFor(Duration.ofMinutes(4)));
-        link.take("lock.acquire").answer().fail(member.outOfRange("wait", 50_000));
+        link.take("lock.acquire").answer().fail(outOfRange("wait", 50_000));
 
         assertThat(link.take("lock.acquire").args().getLong("wait")).isEqualTo(50_000);
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void wait_whereNoneIsAllowed_fails(Member member) {
+    @Test
+    void wait_whereNoneIsAllowed_fails() {
         Future<Lease> lease = locks.acquire("jobs", OPTIONS.waitingFor(Duration.ofSeconds(2)));
-        link.take("lock.acquire").answer().fail(member.outOfRange("wait", 0));
-        link.take("lock.acquire").answer().fail(member.outOfRange("wait", 0));
+        link.take("lock.acquire").answer().fail(outOfRange("wait", 0));
+        link.take("lock.acquire").answer().fail(outOfRange("wait", 0));
 
         assertThat(link.isQuiet()).isTrue();
         assertThat(((LockException) lease.cause()).code()).isEqualTo("bad_request");
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void after_unknown_leavesTheLeaseToExpire(Member member) {
-        Future<Lease> lease = locks.acquire("jobs", OPTIONS.heldAtLeast(Duration.ofSeconds(30)));
-        link.grant(link.take("lock.acquire"), 7);
-        lease.result().close();
-        JsonObject details = JsonObject.of("field", "after", "unknown", true);
-        link.take("lock.release")
-                .answer()
-                .fail(member.error(ErrorCode.BAD_REQUEST, "after: unknown field (expected: one of lock)", details));
-
-        assertThat(link.take("lock.renew").args().getLong("ttl")).isEqualTo(30_000);
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void after_outOfRange_isNoSignOfAnOlderMember(Member member) {
-        Future<Lease> lease = locks.acquire("jobs", OPTIONS.heldAtLeast(Duration.ofSeconds(30)));
-        link.grant(link.take("lock.acquire"), 7);
-        lease.result().close();
-        link.take("lock.release").answer().fail(member.outOfRange("after", 20_000));
-
-        assertThat(link.count("lock.renew")).isZero();
-    }
-
-    @ParameterizedTest
-    @EnumSource
-    void partitions_ofAnotherCount_nameThatCount(Member member) {
+    @Test
+    void partitions_ofAnotherCount_nameThatCount() {
         Future<Void> ready =
                 locks.partitions("work", 4, new RecordedPartitions()).ready();
         time.passMillis(100);
         link.take("watch.start");
         link.take("lock.acquire")
                 .answer()
-                .fail(member.error(
-                        ErrorCode.CONFLICT,
-                        "the lock is in use with mode permit and limit 10008",
-                        JsonObject.of("limit", 10_008)));
+                .fail(new OperationFailure(ErrorCode.CONFLICT, REWORDED, JsonObject.of("limit", 10_008)));
         time.passMillis(100);
 
         assertThat(ready.cause()).hasMessage("count: 4 (expected: 8, with which work runs now)");
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void hold_tooLongAndWithoutWelcome_isFoundByARenewal(Member member) {
+    @Test
+    void hold_tooLongAndWithoutWelcome_isFoundByARenewal() {
         JsonLink json = new JsonLink((op, args) -> op.equals("lock.acquire")
                 ? Promise.<JsonObject>promise().future()
                 : op.equals("lock.renew")
-                        ? Future.failedFuture(member.outOfRange("ttl", 60_000))
+                        ? Future.failedFuture(outOfRange("ttl", 60_000))
                         : Future.succeededFuture(JsonObject.of()));
 
         Future<Lease> lease = acquireWithHold(json, Duration.ofMinutes(4));
@@ -146,6 +95,11 @@ final class ErrorFiguresTest {
                         .cause())
                 .hasMessageStartingWith("atLeast: ");
         assertThat(ops).containsExactly("lock.acquire");
+    }
+
+    private static OperationFailure outOfRange(String field, long max) {
+        return new OperationFailure(
+                ErrorCode.BAD_REQUEST, REWORDED, JsonObject.of("field", field, "min", 0, "max", max));
     }
 
     private Future<Lease> acquireWithHold(JsonLink json, Duration hold) {

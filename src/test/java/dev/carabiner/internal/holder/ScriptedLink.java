@@ -5,6 +5,7 @@ import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.holder.lease.JsonLink;
 import dev.carabiner.internal.holder.lease.Outage;
+import dev.carabiner.internal.protocol.BadRequests;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
@@ -54,9 +55,7 @@ public final class ScriptedLink {
         holdChecks++;
         return Future.failedFuture(
                 millis > 86_400_000
-                        ? new OperationFailure(
-                                ErrorCode.BAD_REQUEST,
-                                "ttl: " + millis + " (expected: an integer, milliseconds, 100 to 86400000)")
+                        ? BadRequests.outOfRange("ttl", millis, "milliseconds, ", 100, 86_400_000)
                         : new OperationFailure(ErrorCode.LOST, "not held"));
     }
 

@@ -88,7 +88,8 @@ final class LoadMutants {
                     "a slow member is taken for dead",
                     "A client stays with a member that has a quorum, and awaits its renewals.",
                     failing("LoadSimulationTest#burst_whoseStarvedLeaderIsPaused_costsNoLease"),
-                    edit("MemberProfile", "offers(RenewalTimeout.FEATURE)", "false")),
+                    edit("Connection", "announced::hasWelcome", "() -> false"),
+                    edit("JsonLink", "timeout.equals(RenewalTimeout.DEFAULT)", "true")),
             Mutant.of(
                     "a stuck member is taken for slow",
                     "A client leaves a stuck member before its leases end.",

@@ -62,15 +62,9 @@ final class MinimumHoldMutants {
                     "A close and an undeployment send the minimum hold too.",
                     edit(LEASE, "notifyGone().transform(", "holdAtLeast(Duration.ZERO); notifyGone().transform(")),
             Mutant.of(
-                    "kept: an old member gets a plain release",
-                    "Where members refuse a minimum hold, the lease is left to expire.",
-                    edit(
-                            HOLD,
-                            "leaveToExpire().onComplete(renewed)",
-                            "link.release(key, terms.token()).onComplete(renewed)")),
-            Mutant.of(
-                    "kept: an old member gets no renewal",
-                    "Where members refuse a minimum hold, the holder renews for the remainder.",
+                    "kept: a lease under work gets no renewal",
+                    "A holder that closes under work renews for the remainder of the hold.",
+                    failing("MinimumHoldTest#close_underWorkThatDoesNotEnd_leavesTheLeaseToExpireAfterTheHold"),
                     edit(HOLD, "untilNanos - terms.untilNanos() <= 0", "terms.ttlMillis() > 0")));
 
     private MinimumHoldMutants() {}

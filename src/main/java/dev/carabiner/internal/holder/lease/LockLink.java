@@ -69,7 +69,7 @@ public interface LockLink {
 
     Future<Void> release(LeaseKey key, FencingToken token);
 
-    /** Releases a lease with a minimum hold. Members of format 3 refuse this. */
+    /** Releases a lease with a minimum hold. */
     Future<Void> releaseAfter(LeaseKey key, FencingToken token, long afterMillis);
 
     /**

@@ -170,7 +170,7 @@ channels:
                   type: string
                   description: |
                     A random text that lasts as long as the leases and counters do. If it changes, the member closes
-                    the socket with 1012. Members of 0.5.0 or older omit the field.
+                    the socket with 1012. Absent if it has not had a quorum since its start.
                 formerClusterId:
                   type: string
                   description: The id that this member served before, if it has moved to other registers since its start.
@@ -195,9 +195,9 @@ channels:
                 features:
                   type: array
                   description: |
-                    What this member serves and older ones do not: `lock.renewAll`, `lock.names`, `holding`, `owner`, `entity.request`,
+                    What this member serves: `lock.renewAll`, `lock.names`, `holding`, `owner`, `entity.request`,
                     `entity.hosts`, `cluster.health`, `counter.get`, `counter.add`, `counter.compareAndSet`, `renew.timeout`. Read it anew on each socket, and
-                    ignore unknown entries. Members of older releases omit the field.
+                    ignore unknown entries.
                   items: {type: string}
       ping.event:
         summary: Sent to a silent client, along with the WebSocket ping frame. Needs no response

@@ -1619,7 +1619,7 @@ components:
       maximum: 8000
       description: |
         How many milliseconds the member waits for the owner, before it responds with `unavailable`. The default is 1800.
-        A longer one lets a renewal outlast a slow failover. Members up to 0.4.0 refuse this field.
+        A longer one lets a renewal outlast a slow failover.
     LeaseToRenew:
       type: object
       additionalProperties: false
@@ -1926,8 +1926,7 @@ components:
             its members can write.
         release:
           type: string
-          description: |
-            The version of Carabiner that this member runs. Absent if the cluster has members that cannot read it.
+          description: The version of Carabiner that this member runs.
         votes: {type: boolean, description: 'Whether this member may be a voter (`cluster.vote`).'}
     Cluster:
       type: object
@@ -1939,7 +1938,7 @@ components:
           type: string
           description: |
             A random text that lasts as long as the leases and counters do. It tells two clusters of one name apart.
-            Absent at members of 0.5.0 or older, and at one that has not had a quorum since its start.
+            Absent at a member that has not had a quorum since its start.
         member: {$ref: '#/components/schemas/MemberName'}
         members: {type: integer, format: int64, minimum: 0}
         raft:
@@ -1956,7 +1955,6 @@ components:
               description: |
                 The names of the voters that have a data directory (`data.dir`), reachable or not. Leases and counters
                 survive a restart of all members if these voters are a quorum. Empty while the member knows no `group`.
-                Members of releases without data directories omit the field.
             missing:
               type: array
               items: {type: string}
@@ -1968,17 +1966,16 @@ components:
               items: {$ref: '#/components/schemas/MemberName'}
               description: |
                 The names of the voters whose disks are slow: for over a tenth of the recent time, a sync has been taking
-                more than 100 ms. Members of 0.2.0 and earlier omit the field.
+                more than 100 ms.
             starved:
               type: array
               items: {$ref: '#/components/schemas/MemberName'}
-              description: The names of the voters that lack processor time. Members of 0.3.0 and earlier omit the field.
+              description: The names of the voters that lack processor time.
             priorities:
               type: object
               additionalProperties: {type: integer, minimum: 1, maximum: 100}
               description: |
                 The `cluster.priority` of each connected member that has one above 0, by name. Absent if none has.
-                Members of 0.4.0 and earlier omit the field.
             required: {type: integer, minimum: 1, description: The target number of voters.}
             survives:
               type: integer
@@ -2012,7 +2009,7 @@ components:
         format: {type: integer, minimum: 1, description: The current format of messages and registers.}
         certificates:
           type: array
-          description: The certificates and CAs that the members use. Members of older releases omit the field, and are not listed.
+          description: The certificates and CAs that the members use.
           items:
             type: object
             additionalProperties: true
@@ -2034,12 +2031,12 @@ components:
           items: {type: string}
           description: |
             The settings of the answering member, such as `auth.tokens`, whose file or address cannot be used at present.
-            The previous contents stay in force. Members of older releases omit the field.
+            The previous contents stay in force.
         saturated:
           type: boolean
           description: |
             Whether, in the last 10 s, an acquire waited over 1 s for its turn at the answering member, or was refused for
-            lack of room. Members of older releases omit the field, and so does one that has not joined.
+            lack of room. Absent at a member that has not joined.
         grace:
           type: integer
           format: int64

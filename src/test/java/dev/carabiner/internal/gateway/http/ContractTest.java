@@ -259,6 +259,8 @@ class ContractTest {
     @ValueSource(
             strings = {
                 "{'limit':0}                         | {'field':'limit','min':1,'max':1000000}",
+                "{'ttl':1}                           | {'field':'ttl','min':10,'max':2592000000}",
+                "{'wait':-1}                         | {'field':'wait','min':0,'max':2592000000}",
                 "{'tll':5}                           | {'field':'tll','unknown':true}",
                 "{'mode':'open'}                     | {'field':'mode'}"
             })

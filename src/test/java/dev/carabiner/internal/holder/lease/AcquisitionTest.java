@@ -9,6 +9,7 @@ import dev.carabiner.LockOptions;
 import dev.carabiner.internal.holder.HolderLocks;
 import dev.carabiner.internal.holder.ManualHolder;
 import dev.carabiner.internal.holder.ScriptedLink;
+import dev.carabiner.internal.protocol.BadRequests;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -227,7 +228,8 @@ final class AcquisitionTest {
     void wait_thatAMemberFindsTooLong_isSplitAtItsMaximum() {
         Future<Lease> acquiring = locks.acquire("jobs", TRY.waitingFor(Duration.ofMinutes(4)));
         ScriptedLink.Asked first = link.take("lock.acquire");
-        link.fail(first, ErrorCode.BAD_REQUEST, "wait: 240000 (expected: an integer, milliseconds, 0 to 60000)");
+        first.answer().fail(BadRequests.outOfRange("wait", 240_000, "milliseconds, ", 0, 60_000));
+        time.settle();
         ScriptedLink.Asked second = link.take("lock.acquire");
         assertThat(second.args().getLong("wait")).isEqualTo(60_000);
         Future<Lease> next = locks.acquire("other", TRY.waitingFor(Duration.ofMinutes(4)));

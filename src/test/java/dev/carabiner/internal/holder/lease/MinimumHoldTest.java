@@ -8,7 +8,6 @@ import dev.carabiner.Lease;
 import dev.carabiner.LockException;
 import dev.carabiner.LockOptions;
 import dev.carabiner.LockRequest;
-import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.holder.HolderLocks;
 import dev.carabiner.internal.holder.ManualHolder;
 import dev.carabiner.internal.holder.ScriptedLink;
@@ -25,7 +24,6 @@ import org.junit.jupiter.api.Test;
 final class MinimumHoldTest {
     private static final LockOptions OPTIONS =
             LockOptions.defaults().withTtl(Duration.ofSeconds(9)).heldAtLeast(Duration.ofSeconds(30));
-    private static final String OLD_MEMBER = "after: unknown field (expected: one of lock, leaseId, token)";
 
     private final ManualHolder time = new ManualHolder();
     private final ScriptedLink link = new ScriptedLink(time);
@@ -62,7 +60,7 @@ final class MinimumHoldTest {
     }
 
     @Test
-    void release_whenTheHoldIsOver_isOneThatOldMembersKnow() {
+    void release_whenTheHoldIsOver_isAPlainOne() {
         Lease lease = acquired(OPTIONS.heldAtLeast(Duration.ofSeconds(1)));
         time.passMillis(1_000);
 
@@ -100,6 +98,21 @@ final class MinimumHoldTest {
     }
 
     @Test
+    void close_underWorkWhoseLeaseOutlastsTheHold_sendsNothing() {
+        var _ = locks.withLock(
+                "jobs",
+                OPTIONS.withTtl(Duration.ofMinutes(1)),
+                lease -> Promise.promise().future());
+        link.grant(link.take("lock.acquire"), 7);
+
+        Future<Void> closed = locks.close();
+        time.passMillis(10_000);
+
+        assertThat(closed.succeeded()).isTrue();
+        assertThat(link.isQuiet()).isTrue();
+    }
+
+    @Test
     void renew_withAShorterTimeToLive_isAskedForOnlyWithoutAutomaticRenewal() {
         var _ = ((HolderLease) acquired(OPTIONS)).renewHere(1_000);
         assertThat(link.take("lock.renew").args().getLong("ttl")).isEqualTo(9_000);
@@ -113,8 +126,7 @@ final class MinimumHoldTest {
         HolderLease lease = (HolderLease) acquired(LockOptions.defaults());
 
         var _ = lease.downgrade();
-        link.take("lock.downgrade").answer().fail(formatTooOld());
-        time.settle();
+        link.fail(link.take("lock.downgrade"), ErrorCode.CONFLICT);
         assertThat(lease.isDowngraded()).isFalse();
 
         var _ = lease.downgrade();
@@ -140,32 +152,6 @@ final class MinimumHoldTest {
         var _ = request.cancel();
 
         assertThat(link.take("lock.release").args().fieldNames()).doesNotContain("after");
-    }
-
-    @Test
-    void release_atAnOldMember_renewsForTheRemainderAndNeverReleases() {
-        Future<Void> released = acquired(OPTIONS).release();
-
-        link.fail(releaseWithAfter(30_000), ErrorCode.BAD_REQUEST, OLD_MEMBER);
-
-        Asked renewal = link.take("lock.renew");
-        assertThat(renewal.args().getLong("ttl")).isEqualTo(30_000);
-        link.renew(renewal, 7, 30_000);
-        time.passMillis(60_000);
-        assertThat(released.succeeded()).isTrue();
-        assertThat(link.isQuiet()).isTrue();
-    }
-
-    @Test
-    void release_inAClusterOfFormat3_ofALeaseThatLastsLongEnough_leavesItToExpire() {
-        Future<Void> released =
-                acquired(OPTIONS.heldAtLeast(Duration.ofSeconds(2))).release();
-
-        releaseWithAfter(2_000).answer().fail(formatTooOld());
-
-        time.passMillis(60_000);
-        assertThat(released.succeeded()).isTrue();
-        assertThat(link.isQuiet()).isTrue();
     }
 
     @Test
@@ -215,9 +201,5 @@ final class MinimumHoldTest {
         link.fail(link.take("lock.downgrade"), ErrorCode.LOST);
         assertThat(((LockException) late.cause()).code()).isEqualTo("lost");
         assertThat(lease.lost().result()).isEqualTo(Lease.Loss.GONE);
-    }
-
-    private static OperationFailure formatTooOld() {
-        return new OperationFailure(ErrorCode.UNAVAILABLE, "the cluster writes format 3", JsonObject.of("format", 3));
     }
 }

@@ -39,7 +39,7 @@ final class ParticipationTest {
             case "lock.get" ->
                 Future.succeededFuture(
                         JsonObject.of("holders", JsonArray.of(JsonObject.of("holder", "me", "token", 1))));
-            case "lock.list" -> Future.succeededFuture(JsonObject.of("locks", JsonArray.of()));
+            case "lock.names" -> Future.succeededFuture(JsonObject.of("names", JsonArray.of()));
             default -> Future.failedFuture(new OperationFailure(ErrorCode.LOST, "broken"));
         };
     }

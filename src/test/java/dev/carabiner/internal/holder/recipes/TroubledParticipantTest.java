@@ -62,7 +62,7 @@ final class TroubledParticipantTest {
             case "lock.get" ->
                 Future.succeededFuture(
                         JsonObject.of("holders", JsonArray.of(JsonObject.of("holder", "me", "token", 1))));
-            case "lock.list" -> Future.succeededFuture(JsonObject.of("locks", JsonArray.of()));
+            case "lock.names" -> Future.succeededFuture(JsonObject.of("names", JsonArray.of()));
             default -> Future.succeededFuture(JsonObject.of("token", 1, "ttl", 10_000, "waited", 0));
         };
     }
