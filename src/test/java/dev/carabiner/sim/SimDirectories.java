@@ -13,7 +13,7 @@ import java.util.OptionalLong;
 import java.util.Random;
 import java.util.function.Consumer;
 
-/** Gives each host a data directory, and starts members from it. These members also count on one counter. */
+/** Gives each host a data directory, and starts members from it. */
 public final class SimDirectories {
     /** How long a supervisor waits before it repeats a start that has failed. */
     private static final Duration START_DELAY = Duration.ofMillis(500);
@@ -29,6 +29,7 @@ public final class SimDirectories {
     /** The last process of each host. It has the lock of the directory until it is killed. */
     private final Map<String, Holder> holders = new HashMap<>();
 
+    private boolean counting;
     private long lastAmount;
 
     private record Holder(SimContext process, SimJournal journal) {}
@@ -39,6 +40,11 @@ public final class SimDirectories {
         this.scheduler = members.scheduler();
         this.events = events;
         this.ledger = new SimLedger(scheduler, events);
+    }
+
+    /** Lets the members that start from now on count on one counter, which must lose no count. */
+    public void keepCounting() {
+        counting = true;
     }
 
     public SimDisk disk(String name) {
@@ -61,7 +67,9 @@ public final class SimDirectories {
                         if (opened.succeeded()) {
                             ledger.opened(name);
                             started.accept(members.start(name, SimMembers.settings(), process, Optional.of(journal)));
-                            count(process, members.group().consensus(process.name()));
+                            if (counting) {
+                                count(process, members.group().consensus(process.name()));
+                            }
                         } else {
                             events.reached("a start that its disk has failed");
                             ledger.failed(name, opened.cause(), opened.cause() instanceof IOException);

@@ -66,7 +66,6 @@ public final class SimGroup {
     private boolean movesTheLead = true;
     private boolean majorityLost;
     private boolean survivorLags;
-    private long lastDeath = -1;
     private long lastLed;
 
     /** Hears what happens to the group. */
@@ -91,11 +90,11 @@ public final class SimGroup {
     private final class Seat {
         private final String id;
         private final String voter;
-        private final Optional<SimJournal> journal;
+        private final SimJournal journal;
         private final SimContext context;
         private final SimHost node;
 
-        Seat(String id, SimContext context, Optional<SimJournal> journal) {
+        Seat(String id, SimContext context, SimJournal journal) {
             this.id = id;
             this.context = context;
             this.journal = journal;
@@ -106,7 +105,7 @@ public final class SimGroup {
             if (zone != null) {
                 settings = settings.with("zone", zone);
             }
-            this.node = new SimHost(addresses, context, host(id), settings, journal.map(SimJournal::directory));
+            this.node = new SimHost(addresses, context, host(id), settings, Optional.of(journal.directory()));
             this.voter = node.voter();
         }
 
@@ -124,9 +123,9 @@ public final class SimGroup {
 
     private final class History implements ConsensusListener {
         private final String id;
-        private final Optional<SimJournal> journal;
+        private final SimJournal journal;
 
-        History(String id, Optional<SimJournal> journal) {
+        History(String id, SimJournal journal) {
             this.id = id;
             this.journal = journal;
         }
@@ -134,10 +133,8 @@ public final class SimGroup {
         @Override
         public void onApplied(String member, Version at, Operation operation, OperationResult answer) {
             Runnable commit = values.applied(at, operation.unwrapped(), answer);
-            journal.ifPresentOrElse(own -> own.applied(at, operation.unwrapped(), answer, commit), commit);
-            // While voters leave, a seal may be under way that makes this member the only one.
-            if (failing.remove(id)
-                    && (journal.isPresent() || (voters().stream().noneMatch(leaving::contains) && spares()))) {
+            journal.applied(at, operation.unwrapped(), answer, commit);
+            if (failing.remove(id) && !majorityLost) {
                 scheduler.note(member + " fails to apply " + at);
                 events.reached("a failed apply");
                 throw new OutOfMemoryError("simulated");
@@ -147,12 +144,13 @@ public final class SimGroup {
         @Override
         public void onGeneration(String member, Generation generation, Object state) {
             scheduler.detail(() -> member + " begins " + generation + " " + generation.voters());
-            journal.ifPresent(own -> own.begins(generation));
-            if (values.begins(generation, survivorLags)) {
-                scheduler.note(member + " goes on alone");
+            if (values.begins(generation, survivorLags) && majorityLost) {
+                scheduler.note(member + " begins anew");
+                journal.beginsAnew(generation);
                 majorityLost = false;
                 survivorLags = false;
             }
+            journal.begins(generation);
         }
 
         @Override
@@ -199,7 +197,7 @@ public final class SimGroup {
         firstFloor = OptionalLong.of(floor);
     }
 
-    /** Lets a member fail to apply its next entry, if the group can spare its seat then. */
+    /** Lets a member fail to apply its next entry, unless the majority is lost then. */
     public void failNextApply(String id) {
         failing.add(id);
     }
@@ -244,8 +242,8 @@ public final class SimGroup {
     }
 
     /**
-     * Announces that all voters but one will die. An operator then begins anew as soon as a member
-     * names the survivor, and no other member may die until then.
+     * Announces that all voters but one will lose their directories. An operator then begins anew as soon
+     * as a member names the survivor.
      *
      * @param lags whether the survivor may lack commits
      */
@@ -265,7 +263,7 @@ public final class SimGroup {
     }
 
     /** Adds a member. The first ones form the group. */
-    void join(String id, SimContext context, Optional<SimJournal> journal) {
+    void join(String id, SimContext context, SimJournal journal) {
         if (movesTheLead && scheduler.chance(0.3)) {
             priority(host(id), scheduler.random().nextInt(2));
             members.keySet().forEach(other -> network.roundTrip(host(id), host(other), Distances.FAR.multipliedBy(2)));
@@ -359,21 +357,15 @@ public final class SimGroup {
         }
     }
 
-    /**
-     * Whether a member may die now. A group survives the loss of one voter of three, and the
-     * next one only when the first was replaced.
-     */
-    public boolean spares() {
-        boolean may = !majorityLost && isWhole();
-        if (may) {
-            lastDeath = reached().mapToLong(Generation::number).max().orElse(0);
-        }
-        return may;
+    /** Whether the majority is lost, and the operator has not begun anew yet. */
+    public boolean awaitsOperator() {
+        return majorityLost;
     }
 
     /** Whether all hosts run and stay, and have reached one generation with three of them that has committed. */
     public boolean isComplete() {
-        return members.size() == hosts
+        return !majorityLost
+                && members.size() == hosts
                 && plan.seats() > 1
                 && members.keySet().stream().noneMatch(leaving::contains)
                 && isWhole();
@@ -388,15 +380,11 @@ public final class SimGroup {
         return members.values().stream().flatMap(seat -> seat.consensus().generation().stream());
     }
 
-    /**
-     * Whether all members have reached one generation that has committed, whose voters live, and
-     * that began after the last death.
-     */
+    /** Whether all members have reached one generation that has committed, and whose voters live. */
     private boolean isWhole() {
         List<Generation> all = reached().toList();
         return all.size() == members.size()
                 && all.stream().distinct().count() == 1
-                && all.get(0).number() > lastDeath
                 && all.get(0).members().filter(byVoter::containsKey).count() == plan.seats()
                 && values.hasCommitted(all.get(0));
     }
@@ -446,13 +434,11 @@ public final class SimGroup {
         leaving.add(id);
         Seat seat = seat(id);
         Promise<Void> left = Promise.promise();
-        if (seat.journal.isPresent() && scheduler.random().nextInt(4) == 0) {
+        if (scheduler.random().nextInt(4) == 0) {
             seat.context.run(seat.consensus()::giveUpSeat);
         }
         seat.context.run(() -> seat.consensus().leave().onComplete(left));
-        return seat.journal
-                .map(own -> left.future().compose(released -> close(seat)))
-                .orElseGet(left::future);
+        return left.future().compose(released -> close(seat));
     }
 
     private static Future<Void> close(Seat seat) {

@@ -54,6 +54,10 @@ final class SimJournal implements JournalListener {
         return sound && opened.succeeded();
     }
 
+    void beginsAnew(Generation generation) {
+        ledger.beginsAnew(generation);
+    }
+
     void begins(Generation generation) {
         ledger.begins(generation);
     }

@@ -10,13 +10,12 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 
 /**
  * Checks what members with data directories commit, over all their processes. Each place of the
- * log has one entry. The group that has served is the only one for good. No count is lost or applied
- * twice. A journal is damaged only if the simulation has damaged it.
+ * log has one entry. The group that has served is the only one, until an operator begins anew. No
+ * count is lost or applied twice. A journal is damaged only if the simulation has damaged it.
  *
  * <p>It notes violations and throws none, for a member would take that for a failed apply.
  */
@@ -31,7 +30,9 @@ final class SimLedger {
     /** The value of the counter after each count, by the amount that it has added. */
     private final Map<Long, Long> counted = new HashMap<>();
 
-    private Optional<String> served = Optional.empty();
+    /** The first group that has served, and each that an operator has begun since. */
+    private final Set<String> served = new HashSet<>();
+
     private long sum;
 
     private record Entry(Operation operation, OperationResult answer) {}
@@ -46,13 +47,17 @@ final class SimLedger {
         return violations;
     }
 
+    void beginsAnew(Generation generation) {
+        served.add(generation.group());
+    }
+
     void begins(Generation generation) {
         Generation before = generations.putIfAbsent(generation.number(), generation);
         if (before != null && !before.equals(generation)) {
             violated("OneLog", generation + " has the voters " + before.voters() + " and " + generation.voters());
         }
-        if (served.filter(group -> !group.equals(generation.group())).isPresent()) {
-            violated("OneGroup", generation + " begins, although " + served.get() + " has served");
+        if (!served.isEmpty() && !served.contains(generation.group())) {
+            violated("OneGroup", generation + " begins, although " + served + " has served");
         }
     }
 
@@ -74,7 +79,7 @@ final class SimLedger {
             }
         } else if (answer instanceof OperationResult.Applied applied) {
             if (operation instanceof Operation.Write && served.isEmpty()) {
-                served = Optional.of(generation(at).group());
+                served.add(generation(at).group());
             } else if (operation instanceof Operation.Count count) {
                 applied.value().ifPresent(value -> counted(count.value(), value.getLong(0)));
             }

@@ -55,7 +55,7 @@ public final class SimMembers {
     }
 
     /**
-     * Lets the members keep the registers themselves, by consensus. Call this before the first one starts.
+     * Lets the members keep the registers themselves, by consensus. Then start them with {@link SimDirectories}.
      *
      * @param hosts how many there are. {@code cluster.join} names all that may vote, as the guarantees ask
      */
@@ -69,11 +69,6 @@ public final class SimMembers {
     /** The group that keeps the registers, after {@link #keepRegisters}. */
     public SimGroup group() {
         return group.orElseThrow();
-    }
-
-    /** Whether the registers survive the death of a member now. */
-    public boolean sparesOne() {
-        return group.map(SimGroup::spares).orElse(true);
     }
 
     /**
@@ -168,7 +163,7 @@ public final class SimMembers {
     SimMember start(String name, MembershipSettings settings, SimContext context, Optional<SimJournal> journal) {
         String id = context.name();
         LiveMembers seen = engine.join(id, context);
-        group.ifPresent(here -> here.join(id, context, journal));
+        group.ifPresent(here -> here.join(id, context, journal.orElseThrow()));
         LiveMembers live = group.map(here -> here.liveMembers(id, engine, () -> registerBytes.getAsLong()))
                 .orElseGet(() -> ledByTheFirst(id, seen));
         Member self = new Member(

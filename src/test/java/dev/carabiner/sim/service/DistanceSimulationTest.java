@@ -115,9 +115,8 @@ class DistanceSimulationTest {
                 / FAR.toNanos();
     }
 
-    /** Members of odd seeds have data directories. */
     private static TimedCluster apart(long seed, Duration roundTrip) {
-        TimedCluster cluster = new TimedCluster(seed, 32, seed % 2 == 1);
+        TimedCluster cluster = new TimedCluster(seed, 32);
         cluster.members.registerBytes(() -> 0);
         cluster.members.network().mesh().killOnlyProcesses();
         TimedCluster.HOSTS.forEach(host -> cluster.distance(host, roundTrip));

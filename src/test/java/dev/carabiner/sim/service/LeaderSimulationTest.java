@@ -191,7 +191,7 @@ class LeaderSimulationTest {
     @TimedSeeds
     void stoppingLeader_ofALargeTable_leadsUntilItsShardsHaveMoved_unlessItIsFar(long seed) {
         for (Duration roundTrip : List.of(ofMillis(40), ofMillis(250))) {
-            TimedCluster cluster = started(new TimedCluster(seed, 32, true)); // Each member gets some shards.
+            TimedCluster cluster = started(new TimedCluster(seed, 32)); // Each member gets some shards.
             cluster.enlargeRegisters(4);
             TimedCluster.HOSTS.forEach(host -> cluster.distance(host, roundTrip));
             cluster.followers().forEach(host -> {
@@ -277,18 +277,18 @@ class LeaderSimulationTest {
 
     @TimedSeeds
     void leaderOfALargeTable_thatGivesUpItsVote_choosesTheHigherPriority(long seed) {
-        TimedCluster cluster = startedWithPriorities(seed, false);
+        TimedCluster cluster = startedWithPriorities(seed);
         cluster.enlargeRegisters(4);
         assertSuccessorByPriority(cluster, seed);
     }
 
     @TimedSeeds
     void stoppingLeader_choosesTheHigherPriority(long seed) {
-        assertSuccessorByPriority(startedWithPriorities(seed, true), seed);
+        assertSuccessorByPriority(startedWithPriorities(seed), seed);
     }
 
-    private static TimedCluster startedWithPriorities(long seed, boolean durable) {
-        TimedCluster cluster = new TimedCluster(seed, 4, durable);
+    private static TimedCluster startedWithPriorities(long seed) {
+        TimedCluster cluster = new TimedCluster(seed, 4);
         cluster.group.priority("n0", 2);
         cluster.group.priority(heir(seed), 1);
         started(cluster).pass(ofSeconds(30));
@@ -344,7 +344,7 @@ class LeaderSimulationTest {
     }
 
     private static TimedCluster started(long seed) {
-        return started(new TimedCluster(seed, 4, true));
+        return started(new TimedCluster(seed, 4));
     }
 
     private static TimedCluster started(TimedCluster cluster) {

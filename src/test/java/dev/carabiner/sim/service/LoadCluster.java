@@ -70,7 +70,7 @@ final class LoadCluster {
                 new LockLimits(100_000, 200_000, 65_536, real.batch() / machines.scale, real.bulk() / machines.scale),
                 real.window() / machines.scale);
         this.machines = machines;
-        this.cluster = new TimedCluster(seed, machines.shards, false, TimedCluster.HOSTS.size(), limits);
+        this.cluster = new TimedCluster(seed, machines.shards, TimedCluster.HOSTS.size(), limits);
         this.members = cluster.members;
         this.scheduler = cluster.scheduler;
         this.traffic = new LoadTraffic(

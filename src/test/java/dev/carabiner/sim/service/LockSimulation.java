@@ -199,7 +199,7 @@ final class LockSimulation {
     private void serves() {
         Duration grace = profile.has(Fault.LOSS) ? profile.coldStartGrace() : Duration.ZERO;
         long end = scheduler.nowNanos() + HEALING.plus(grace).toNanos();
-        if (profile.hasDirectories()) {
+        if (profile.consensus()) {
             await("the start of all members", end, this::allRun);
         }
         for (LockName lock : SimulationClient.LOCKS) {
@@ -325,7 +325,7 @@ final class LockSimulation {
         checks.add(new LateEndCheck());
         checks.add(new CheckpointCheck(profile.coldStartGrace()));
         checks.add(new GraceCheck(profile.coldStartGrace()));
-        if (profile.hasDirectories()) {
+        if (profile.consensus() && !profile.has(Fault.LOST_MAJORITY)) {
             checks.add(new NoSecondGraceCheck());
         }
         for (LockCheck check : checks) {

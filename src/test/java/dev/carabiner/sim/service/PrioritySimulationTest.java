@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 
-/** Checks that a listed member gets a seat for its priority. Even seeds have data directories. */
+/** Checks that a listed member gets a seat for its priority. */
 @Tag("slow")
 class PrioritySimulationTest {
     private static final String PREFERRED = "n3";
@@ -70,7 +70,7 @@ class PrioritySimulationTest {
 
     /** The spare shares the zone of {@code n0}, which leads in some seeds. */
     private static TimedCluster startedWithSpare(long seed, int priority) {
-        TimedCluster cluster = new TimedCluster(seed, 4, seed % 2 == 0, 4);
+        TimedCluster cluster = new TimedCluster(seed, 4, 4);
         cluster.members.registerBytes(() -> 0);
         for (String host : TimedCluster.HOSTS) {
             cluster.group.priority(host, 1);

@@ -84,8 +84,10 @@ final class SimulationCluster {
             }
             registers.forEach(register -> register.keptBy(group));
         }
-        this.directories =
-                profile.hasDirectories() ? Optional.of(new SimDirectories(members, history)) : Optional.empty();
+        this.directories = profile.consensus() ? Optional.of(new SimDirectories(members, history)) : Optional.empty();
+        if (profile.has(Fault.POWER)) {
+            directories.orElseThrow().keepCounting();
+        }
     }
 
     LockLimits limits() {
@@ -125,7 +127,7 @@ final class SimulationCluster {
         return applications;
     }
 
-    /** The data directories of the hosts, if the profile has them. */
+    /** The data directories of the hosts, if the members keep the registers. */
     Optional<SimDirectories> directories() {
         return directories;
     }

@@ -204,7 +204,8 @@ final class SimulationOutages {
                 .anyMatch(write -> write.asked().compareTo(since) >= 0);
     }
 
-    private boolean isSound() {
+    /** Whether all hosts run, and all voters have their state on their disks. */
+    boolean isSound() {
         return group.isComplete()
                 && cluster.running().size() == hosts.size()
                 && hosts.stream().allMatch(directories::isSound);

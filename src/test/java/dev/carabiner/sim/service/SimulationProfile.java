@@ -20,7 +20,7 @@ import java.util.Set;
  *
  * @param drift the largest difference in rate between any two clocks, as a fraction
  * @param connections whether messages between members travel on connections, or each by itself
- * @param consensus whether the members keep the registers themselves, as in production
+ * @param consensus whether the members keep the registers themselves, in data directories, as in production
  */
 record SimulationProfile(
         Set<Fault> faults,
@@ -102,19 +102,19 @@ record SimulationProfile(
         SLEEP,
         /** Members bring the token floors of other groups, the first one before any shard exists. */
         FLOOR,
-        /** Only the first member votes. It needs a data directory, so this comes with {@link #POWER}. */
+        /** Only the first member votes. This comes with {@link #POWER}. */
         ONE_VOTER,
-        /** All voters but the leader die, and return, also at new addresses. An operator begins anew. */
+        /** All voters but the leader return without their directories, also at new addresses. An operator begins anew. */
         LOST_MAJORITY,
         /** The voter that survives a lost majority is a follower that has missed the last commits. */
         LOST_COMMITS,
-        /** Members have data directories. Any number of them are killed or lose power at once, and return. */
+        /** Any number of members are killed or lose power at once, and return. */
         POWER,
         /** Disks are slow or full, or fail a sync, for a while. */
         SICK_DISK,
         /** One data directory is deleted, or a bit of it flips, while the other voters are sound. */
         LOST_DIRECTORY,
-        /** Any number of members with data directories stop in order, and return. */
+        /** Any number of members stop in order, and return. */
         SHUTDOWN
     }
 
@@ -234,10 +234,13 @@ record SimulationProfile(
             case 3 -> all.addAll(EnumSet.of(Fault.SLEEP, Fault.PAUSE));
             default -> {}
         }
+        if (all.contains(Fault.CRASH) && random.nextBoolean()) {
+            all.add(Fault.LOST_DIRECTORY);
+        }
         return new SimulationProfile(all, drift, grace, members, clients, true, true);
     }
 
-    /** Draws a run in which each member has a data directory. These runs have seeds of their own. */
+    /** Draws a run in which members lose their power. These runs have seeds of their own. */
     static SimulationProfile withDirectories(long seed) {
         Random random = new Random(~seed * 0x9E3779B97F4A7C15L);
         SimulationProfile any = of(random);
@@ -325,10 +328,6 @@ record SimulationProfile(
             faults.add(Fault.CRASH);
         }
         return new SimulationProfile(faults, 0.01, LONG_GRACE, 3, 6, seed % 3 != 0, false);
-    }
-
-    boolean hasDirectories() {
-        return has(Fault.POWER);
     }
 
     VoterPlan plan() {

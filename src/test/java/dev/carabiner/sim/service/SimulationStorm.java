@@ -24,8 +24,7 @@ final class SimulationStorm {
     private static final Duration STORM = Duration.ofSeconds(Integer.getInteger("carabiner.storm", 40));
 
     /** Time for a few outages. The cost of a run grows with its simulated time, and with little else. */
-    private static final Duration STORM_WITH_DIRECTORIES =
-            Duration.ofSeconds(Integer.getInteger("carabiner.storm", 20));
+    private static final Duration STORM_WITH_OUTAGES = Duration.ofSeconds(Integer.getInteger("carabiner.storm", 20));
 
     /**
      * Within this time of a grant from the queue, the push is on its way to the coordinator, or the
@@ -60,7 +59,7 @@ final class SimulationStorm {
             cluster.history().onGrantFromQueue(this::grantedFromQueue);
         }
         weather();
-        long end = scheduler.nowNanos() + (outages.isPresent() ? STORM_WITH_DIRECTORIES : STORM).toNanos();
+        long end = scheduler.nowNanos() + (profile.has(Fault.POWER) ? STORM_WITH_OUTAGES : STORM).toNanos();
         List<Fault> faults = List.copyOf(profile.faults());
         while (scheduler.nowNanos() < end) {
             scheduler.runFor(scheduler.between(Duration.ofMillis(5), Duration.ofMillis(1_500)));
@@ -143,7 +142,7 @@ final class SimulationStorm {
                 }
             }
             case DRAIN -> {
-                if (profile.shutdownsOnly() && !profile.consensus() && random.nextInt(4) == 0) {
+                if (profile.shutdownsOnly() && random.nextInt(4) == 0) {
                     drainAll();
                 } else {
                     cluster.anyRunning().filter(SimulationNode::hasJoined).ifPresent(this::drain);
@@ -190,9 +189,8 @@ final class SimulationStorm {
     }
 
     private void crash(SimulationNode node) {
-        boolean last = profile.consensus() && cluster.running().size() < 2;
-        if (outages.isEmpty() && (last || !cluster.members().sparesOne())) {
-            return; // The registers would be gone, for the others are about to leave.
+        if (profile.consensus() && group().awaitsOperator()) {
+            return; // After a restart, the survivor would count as one that may lack commits.
         }
         killAndRestart(node);
     }
@@ -206,7 +204,7 @@ final class SimulationStorm {
     }
 
     private void loseMajority(String leader) {
-        if (!cluster.members().sparesOne()) {
+        if (!outages.orElseThrow().isSound()) {
             return;
         }
         boolean lags = profile.has(Fault.LOST_COMMITS);
@@ -228,7 +226,10 @@ final class SimulationStorm {
                 if (moves) {
                     group().moves(id);
                 }
-                running(id).ifPresent(this::killAndRestart);
+                running(id).ifPresent(node -> {
+                    killAndRestart(node);
+                    cluster.directories().orElseThrow().delete(name(node));
+                });
             }
         }
         cluster.members().engine().heal();
@@ -382,12 +383,9 @@ final class SimulationStorm {
     }
 
     private void drain(SimulationNode node) {
-        if (outages.isPresent()) {
-            outages.get().shutDown(node);
+        if (profile.has(Fault.POWER)) {
+            outages.orElseThrow().shutDown(node);
             return;
-        }
-        if (profile.consensus() && cluster.running().size() < 2) {
-            return; // If all members leave, the registers are gone.
         }
         cluster.drain(node, () -> {
             disconnect(node);

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Simulates three members with data directories, of which one or all get a slow disk for a while. On
+ * Simulates three members, of which one or all get a slow disk for a while. On
  * each member, a production holder keeps leases of 10 s and takes free locks. The seed picks the
  * disks, the time of a sync, the pace of the callers, and whether a stall has stretched the timeouts.
  */
@@ -50,11 +50,12 @@ final class SlowDiskSimulation {
         this.victim = Victim.values()[Math.floorMod(seed, Victim.values().length)];
         this.sync =
                 Duration.ofMillis(SYNC_MILLIS.get(Math.floorMod(seed / Victim.values().length, SYNC_MILLIS.size())));
-        this.cluster = new TimedCluster(seed, SHARDS, true);
+        this.cluster = new TimedCluster(seed, SHARDS);
         this.members = cluster.members;
         this.scheduler = members.scheduler();
         this.pace = Duration.ofMillis(scheduler.chance(0.5) ? 300 : 3_000);
         this.directories = cluster.directories;
+        directories.keepCounting();
         // With a short log, a slow member also meets seals, for each of which it writes a new file.
         cluster.group.leaveTheLeadAlone(scheduler.chance(0.3) ? new LogLimits(300, 64 << 10, 100) : LogLimits.DEFAULT);
     }

@@ -49,20 +49,20 @@ final class TimedCluster {
     private Optional<String> leader = Optional.empty();
     private int leaderChanges;
 
-    TimedCluster(long seed, int shards, boolean durable) {
-        this(seed, shards, durable, HOSTS.size());
+    TimedCluster(long seed, int shards) {
+        this(seed, shards, HOSTS.size());
     }
 
     /** Lists so many hosts in {@code cluster.join}. */
-    TimedCluster(long seed, int shards, boolean durable, int listed) {
-        this(seed, shards, durable, listed, LockLimits.DEFAULT);
+    TimedCluster(long seed, int shards, int listed) {
+        this(seed, shards, listed, LockLimits.DEFAULT);
     }
 
-    TimedCluster(long seed, int shards, boolean durable, int listed, LockLimits limits) {
+    TimedCluster(long seed, int shards, int listed, LockLimits limits) {
         this.members = new SimMembers(seed);
         this.scheduler = members.scheduler();
         this.settings = new LockSettings(
-                shards, true, durable, Duration.ofSeconds(1), Duration.ZERO, limits, 100_000, Long.MAX_VALUE, 0);
+                shards, true, true, Duration.ofSeconds(1), Duration.ZERO, limits, 100_000, Long.MAX_VALUE, 0);
         this.bus = SimBus.onConnections(members.network());
         bus.tap((from, to, message) -> {
             scheduler.detail(() -> from + " -> " + to + " " + MemberMessageCodec.decode(message));
@@ -87,11 +87,7 @@ final class TimedCluster {
     }
 
     void start(String host) {
-        if (settings.durable()) {
-            directories.start(host, this::serve);
-        } else {
-            serve(members.start(host));
-        }
+        directories.start(host, this::serve);
     }
 
     /** Kills a member, and returns its next incarnation, which has this {@code cluster.priority}. */
