@@ -274,7 +274,7 @@ ring:
   minMembers: 1
 
   # Whether this member owns keys. Default: true. Set false on spares and other members that run none of your code.
-  # They may still vote, lead and own locks. Counts from format 5 on.
+  # They may still vote, lead and own locks.
   keys: true
 
 limits:

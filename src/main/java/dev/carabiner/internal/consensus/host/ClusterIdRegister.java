@@ -18,8 +18,7 @@ import java.util.function.Supplier;
 
 /**
  * Follows the register with the id of the cluster. The first member that finds it empty writes it.
- * Members of 0.5.0 store and copy a register of any name, so the id needs no format. The id of the
- * group would not do, because {@code --begin-anew} changes that one.
+ * The id of the group would not do, because {@code --begin-anew} changes that one.
  *
  * <p>Used on the coordination context, except for {@link #known}.
  */
