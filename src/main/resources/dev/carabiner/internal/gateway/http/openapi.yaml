@@ -1158,7 +1158,7 @@ paths:
                       begun: '2026-11-23T02:05:14.210Z'
                     version: 0.6.0
                     started: '2026-11-23T02:05:11Z'
-                    format: 6
+                    format: 7
                     unusableFiles: []
                     saturated: false
         '400': {$ref: '#/components/responses/BadRequest'}
@@ -1921,9 +1921,7 @@ components:
         format:
           type: integer
           minimum: 1
-          description: |
-            The newest format in which this member can write messages and registers. The cluster uses the newest that all
-            its members can write.
+          description: The format in which this member writes messages and registers.
         release:
           type: string
           description: The version of Carabiner that this member runs.
@@ -2371,7 +2369,7 @@ components:
             http: http://10.0.0.5:8080
             joined: '2026-11-23T02:05:11Z'
             incarnation: 3
-            format: 6
+            format: 7
             votes: true
             release: 0.6.0
         version: 7
