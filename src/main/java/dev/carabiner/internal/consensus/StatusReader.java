@@ -5,7 +5,6 @@ import dev.carabiner.internal.consensus.group.Joining;
 import dev.carabiner.internal.consensus.leader.Contenders;
 import dev.carabiner.internal.consensus.seat.Seat;
 import dev.carabiner.internal.consensus.state.Generation;
-import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.consensus.storage.GenerationTracker;
 import dev.carabiner.internal.consensus.voters.OtherMembers;
 import dev.carabiner.internal.consensus.voters.PeerConnections;
@@ -34,7 +33,9 @@ record StatusReader(
                 leader,
                 voters((present, id) -> id.equals(self)
                         ? seat.isPresent()
-                        : others.liveness().isReachable(id) && !others.hasLeft(present, id) && !hasFailedDisk(id)),
+                        : others.liveness().isReachable(id)
+                                && !others.hasLeft(present, id)
+                                && others.liveness().hasSeat(id)),
                 voters((present, id) -> !hasLeader && others.isOut(present, id)),
                 voters((present, id) -> contenders.slowVoters().isSlow(id)),
                 voters((present, id) -> contenders.slowVoters().isStarved(id)),
@@ -50,9 +51,5 @@ record StatusReader(
         return generations.present().stream()
                 .flatMap(present -> present.members().filter(id -> filter.test(present, id)))
                 .toList();
-    }
-
-    private boolean hasFailedDisk(String voter) {
-        return VoterIds.isDurable(voter) && !others.liveness().hasSeat(voter);
     }
 }

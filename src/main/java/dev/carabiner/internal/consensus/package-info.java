@@ -35,8 +35,8 @@
  *
  * <p>A member acts on proof, not on what another member believes. A voter is <b>out</b> only if it
  * has given up its seat for good ({@code Packet.Left}), or a later incarnation of it responds
- * ({@code SameNameCheck}). A durable voter is its data directory, so to the others its restart is a
- * long pause. Only a member with its name and another id proves that it has ended.
+ * ({@code SameNameCheck}). A voter is its data directory, so to the others its restart is a long
+ * pause. Only a member with its name and another id proves that it has ended.
  *
  * <p>Invariants:
  *
@@ -50,15 +50,13 @@
  *       ({@code PeerConnections.mayForm}).
  *   <li>A group dissolves only for a group that has committed after they met ({@code RivalCheck}).
  *   <li>Once all members run and are connected, a group serves, or all name one voter for
- *       {@code --begin-anew} ({@code Survivors}). That needs a proof for each missing voter, so a
- *       voter that {@code cluster.join} does not list must come back at its address.
+ *       {@code --begin-anew} ({@code Survivors}). That needs a proof for each missing voter.
  *   <li>An operation is applied at most once. An unknown outcome is never reported as a failure.
- *   <li>The synced part of its journal implies all that a durable member sends, except a leader's
- *       appends. So an acknowledged operation is on the disks of a majority of durable voters.
- *   <li>No seal ends a quorum of durable voters, unless directories are lost
- *       ({@code DurableQuorum}).
- *   <li>After an outage of durable voters, no call is served before the token floor is raised and,
- *       with more than one voter, a timeline has begun ({@code OutageRecovery}).
+ *   <li>Only a member with a data directory becomes a voter. A stored generation may name others.
+ *   <li>The synced part of its journal implies all that a voter sends, except a leader's appends. So
+ *       an acknowledged operation is on the disks of a majority of the voters.
+ *   <li>After an outage, no call is served before the token floor is raised and, with more than one
+ *       voter, a timeline has begun ({@code OutageRecovery}).
  *   <li>A message reaches only the seat for which it was meant.
  * </ul>
  */

@@ -20,9 +20,6 @@ final class Recovery {
     /** A missing Raft member is removed after a minute. */
     static final Duration WHOLE_BOUND = Duration.ofSeconds(150);
 
-    /** What the state of a group says if no voter lacks its directory. */
-    static final String ALL_DURABLE = "each voter has a data directory";
-
     private static final int POLL_MILLIS = 100;
 
     private final LiveCluster cluster;
@@ -134,7 +131,7 @@ final class Recovery {
     private Optional<String> notWhole() {
         for (LiveMember member : cluster.members()) {
             String state = raftState(member);
-            if (!state.startsWith("whole") || !state.contains(ALL_DURABLE)) {
+            if (!state.startsWith("whole")) {
                 return Optional.of(member + " says " + state);
             }
         }

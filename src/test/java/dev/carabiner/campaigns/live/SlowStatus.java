@@ -27,14 +27,14 @@ final class SlowStatus {
         this.gateway = gateway;
     }
 
-    /** Waits until each member reports a whole group, in which each voter has a data directory. */
+    /** Waits until each member reports a whole group. */
     void awaitWhole() {
         TestCluster.awaitUntil(
                 "a whole cluster",
                 Recovery.WHOLE_BOUND,
                 () -> members.stream()
                         .map(member -> raftOf(member).orElseGet(JsonObject::new).getString("state", ""))
-                        .allMatch(state -> state.startsWith("whole") && state.contains(Recovery.ALL_DURABLE)));
+                        .allMatch(state -> state.startsWith("whole")));
     }
 
     /** Waits until no member is called slow and all name the same leader, and returns that one. */

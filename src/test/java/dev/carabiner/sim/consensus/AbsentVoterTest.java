@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A durable voter that is away while the group shrinks and grows keeps its part in the quorum. */
+/** A voter that is away while the group shrinks and grows keeps its part in the quorum. */
 @ExtendWith(Hushed.class)
 final class AbsentVoterTest {
     private static final VoterPlan THREE = new VoterPlan(3);

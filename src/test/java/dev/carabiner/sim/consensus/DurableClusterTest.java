@@ -33,11 +33,10 @@ class DurableClusterTest {
     private final SimScheduler scheduler = new SimScheduler(1);
     private final SimNetwork network = new SimNetwork(scheduler);
 
-    private PowerHosts start(int members, int durable) {
-        PowerHosts hosts = new PowerHosts(new Setup(members, 3, THREE), scheduler, network, LogLimits.DEFAULT);
+    private PowerHosts start() {
+        PowerHosts hosts = new PowerHosts(new Setup(3, 3, THREE), scheduler, network, LogLimits.DEFAULT);
         hosts.pace = Duration.ofMillis(100);
         hosts.history().keepTheFirst();
-        hosts.all().forEach(host -> host.durable = host.number < durable);
         hosts.all().forEach(hosts::start);
         servesWithin(hosts, hosts.all(), Duration.ofSeconds(5));
         scheduler.runFor(Duration.ofSeconds(2));
@@ -69,7 +68,7 @@ class DurableClusterTest {
 
     @Test
     void all_thatLosePower_serveWithinASecond_underAHigherTokenFloor() {
-        PowerHosts hosts = start(3, 3);
+        PowerHosts hosts = start();
         long outageMillis = scheduler.world().wallMillis();
         hosts.all().forEach(hosts::cutPower);
         hosts.all().forEach(hosts::start);
@@ -80,7 +79,7 @@ class DurableClusterTest {
 
     @Test
     void read_thatWasAnswered_isOnTheDisksOfAQuorum() {
-        PowerHosts hosts = start(3, 3);
+        PowerHosts hosts = start();
         Incarnation leader = leader(hosts);
         Operation read = new Operation.Read("r");
         List<Long> disks = new ArrayList<>();
@@ -102,7 +101,7 @@ class DurableClusterTest {
 
     @Test
     void one_thatRestartsBesideALeader_raisesNoFloor() {
-        PowerHosts hosts = start(3, 3);
+        PowerHosts hosts = start();
         Host first = leader(hosts).host;
         for (Host follower : others(hosts, first)) {
             hosts.cutPower(follower);
@@ -117,7 +116,7 @@ class DurableClusterTest {
 
     @Test
     void two_thatComeBackWithoutTheThird_waitTenSecondsForIt() {
-        PowerHosts hosts = start(3, 3);
+        PowerHosts hosts = start();
         List<Host> two = hosts.all().subList(0, 2);
         hosts.all().forEach(hosts::cutPower);
         two.forEach(hosts::start);
@@ -128,7 +127,7 @@ class DurableClusterTest {
     /** The voter that a seal names to lead skips the pre-vote, so nothing else holds its term down. */
     @Test
     void candidate_thatMayNotStandYet_doesNotDelayTheOthers() {
-        PowerHosts hosts = start(3, 3);
+        PowerHosts hosts = start();
         Incarnation leader = leader(hosts);
         Host named = others(hosts, leader.host).get(0);
         String first = named.running().orElseThrow().voter;
@@ -151,7 +150,7 @@ class DurableClusterTest {
     @Test
     @Tag("heavy")
     void leader_whoseSyncsTakeSeconds_givesWay() {
-        PowerHosts hosts = start(3, 3);
+        PowerHosts hosts = start();
         Host slow = leader(hosts).host;
         slow.disk.slow(Duration.ofSeconds(8));
         scheduler.runFor(Duration.ofSeconds(3));
@@ -165,7 +164,7 @@ class DurableClusterTest {
 
     @Test
     void leader_whoseSyncsAreSlowButCauseNoTimeout_givesWayAtOnce() {
-        PowerHosts hosts = start(3, 3);
+        PowerHosts hosts = start();
         hosts.pace = Duration.ofMillis(50);
         Incarnation slow = leader(hosts);
         slow.host.disk.delaySyncs(Duration.ofMillis(200));
@@ -183,7 +182,7 @@ class DurableClusterTest {
 
     @Test
     void leader_whenAllDisksBecomeSlow_staysAlsoThroughASeal() {
-        PowerHosts hosts = start(3, 3);
+        PowerHosts hosts = start();
         Incarnation first = leader(hosts);
         hosts.all().forEach(host -> host.disk.delaySyncs(Duration.ofMillis(1_100)));
         for (int step = 0; step < 100; step++) {
@@ -204,7 +203,7 @@ class DurableClusterTest {
 
     @Test
     void voters_whoseSyncsAllTakeLongerThanAnElection_stillElectALeader() {
-        PowerHosts hosts = start(3, 3);
+        PowerHosts hosts = start();
         hosts.all().forEach(host -> host.disk.steady(Duration.ofMillis(210)));
         Host first = leader(hosts).host;
         hosts.kill(first);
@@ -214,7 +213,7 @@ class DurableClusterTest {
 
     @Test
     void disks_thatAreAllFull_serveAgainWhenThereIsRoom() {
-        PowerHosts hosts = start(3, 3);
+        PowerHosts hosts = start();
         hosts.all().forEach(host -> host.disk.full(true));
         scheduler.runFor(Duration.ofMinutes(1));
         assertThat(hosts.running()).allMatch(one -> one.countedNanos < scheduler.nowNanos() - 50_000_000_000L);
@@ -226,7 +225,7 @@ class DurableClusterTest {
     @Test
     @Tag("heavy")
     void member_whoseDiskIsFull_servesThroughTheOthers_andVotesAgainWhenThereIsRoom() {
-        PowerHosts hosts = start(3, 3);
+        PowerHosts hosts = start();
         Incarnation full = leader(hosts);
         full.host.disk.full(true);
         scheduler.runFor(Duration.ofSeconds(20));
@@ -240,21 +239,8 @@ class DurableClusterTest {
     }
 
     @Test
-    void members_thatStopBeforeThoseWithoutDirectories_keepTheRegisters() {
-        PowerHosts hosts = start(5, 3);
-        hosts.restarts = false;
-        for (Host host : hosts.all()) {
-            host.running().orElseThrow().leave();
-            scheduler.runUntil("a stop", Duration.ofSeconds(6), () -> host.process.isEmpty());
-        }
-        hosts.all().forEach(hosts::start);
-
-        servesWithin(hosts, hosts.all(), Duration.ofSeconds(15));
-    }
-
-    @Test
     void members_thatStoppedOneByOne_waitForTheLastOne() {
-        PowerHosts hosts = start(3, 3);
+        PowerHosts hosts = start();
         hosts.restarts = false;
         for (Host host : hosts.all()) {
             host.running().orElseThrow().leave();

@@ -1,7 +1,6 @@
 package dev.carabiner.sim.consensus;
 
 import dev.carabiner.internal.consensus.state.Generation;
-import dev.carabiner.internal.consensus.state.VoterIds;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -13,7 +12,7 @@ import java.util.TreeSet;
 final class VacancyCheck {
     private final PowerHosts hosts;
 
-    /** The durable voters that lost their seats only because the group shrank. */
+    /** The voters that lost their seats only because the group shrank. */
     private final Set<String> absent = new TreeSet<>();
 
     /** The setting when the previous generation began. Its seal may be older than a change of the setting. */
@@ -34,7 +33,9 @@ final class VacancyCheck {
         boolean shrunk = next.voters().size()
                 < Math.min(previousSeats, hosts.setup.plan().seats());
         previousSeats = hosts.setup.plan().seats();
-        previous.members().filter(id -> VoterIds.isDurable(id) && shrunk).forEach(absent::add);
+        if (shrunk) {
+            previous.members().forEach(absent::add);
+        }
         absent.removeIf(id -> next.isFirst() || next.voters().contains(id) || !mayReturn(id));
         if (next.voters().size() < hosts.setup.plan().seats()) {
             return Optional.empty();

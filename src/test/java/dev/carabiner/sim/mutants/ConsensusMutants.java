@@ -247,7 +247,7 @@ final class ConsensusMutants {
                     "Only while founders vote is it sure that no second group forms.",
                     failing(
                             "VoterSelectionTest#founder_takesThePlaceOfAnotherMember_whenItHasBeenHereForLongAndAllIsWell"),
-                    edit(SELECTION, "newcomer.founder() ||", "")),
+                    edit(SELECTION, "return newcomer.founder() &&", "return false &&")),
             Mutant.of(
                     "a priority wins over zones",
                     "A promotion keeps the voters spread.",
@@ -255,9 +255,19 @@ final class ConsensusMutants {
                     edit("Promotion", "&& crowding(Location::zone) <= 0", "")),
             Mutant.of(
                     "a priority wins over a data directory",
-                    "No leader undoes a promotion.",
-                    failing("PromotionTest#promotions_end_andALeaderThatIgnoresPrioritiesUndoesNone"),
-                    edit("Promotion", "&& (spare.isDurable() || !voter.isDurable())", "")),
+                    "Only a member that may vote is promoted.",
+                    failing("PromotionTest#spare_thatMustNotVote_isNotPromoted"),
+                    edit("Promotion", "spare.mayBecomeVoter() &&", "")),
+            Mutant.of(
+                    "a member without a directory becomes a voter",
+                    "It would forget its votes and its log.",
+                    failing("OtherMembersTest#member_withoutADirectory_isNoCandidate_whateverItAnnounces"),
+                    edit("MemberLiveness", "VoterIds.isDurable(each.getKey())", "true")),
+            Mutant.of(
+                    "a member without a directory helps to form a group",
+                    "It would be one of the first voters.",
+                    failing("JoiningTest#members_withoutADirectory_doNotHelpToFormAGroup"),
+                    edit("Joining", "promise && VoterIds.isDurable(from)", "promise")),
             Mutant.of(
                     "a crash loop moves a seat each time",
                     "The delay of a promotion doubles.",

@@ -157,12 +157,7 @@ final class JournalMutants {
                     "Each would end before its votes are synced.",
                     failing(CLUSTER_TEST + "voters_whoseSyncsAllTakeLongerThanAnElection_stillElectALeader"),
                     edit("ElectionTiming", "BACKOFF_LIMIT = 8", "BACKOFF_LIMIT = 1"),
-                    edit("ElectionTiming", "SYNCS_IN_A_TIMEOUT = 4", "SYNCS_IN_A_TIMEOUT = 0")),
-            Mutant.of(
-                    "durable voters hand their seats to any member",
-                    "The last one to stop would take the registers with it.",
-                    failing(CLUSTER_TEST + "members_thatStopBeforeThoseWithoutDirectories_keepTheRegisters"),
-                    edit("DurableQuorum", "|| hasDurableMajority(next)", "|| true")));
+                    edit("ElectionTiming", "SYNCS_IN_A_TIMEOUT = 4", "SYNCS_IN_A_TIMEOUT = 0")));
 
     private JournalMutants() {}
 

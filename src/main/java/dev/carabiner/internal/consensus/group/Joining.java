@@ -22,7 +22,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Brings a fresh member into a group: it joins an existing one, or forms one with others. */
+/**
+ * Brings a fresh member into a group: it joins an existing one, or forms one with other durable
+ * members.
+ */
 public final class Joining {
     private static final Logger LOG = System.getLogger(Joining.class.getName());
 
@@ -96,8 +99,10 @@ public final class Joining {
                             !unseated || loading,
                             now);
             fresh.others().stream().filter(id -> !id.equals(self)).forEach(peers::connect);
-            others.onFresh(from, fresh.mayForm() && fresh.founderCount() == peers.founderCount(), now);
-        } else if (packet instanceof Packet.Promise promise) {
+            boolean partner =
+                    VoterIds.isDurable(from) && fresh.mayForm() && fresh.founderCount() == peers.founderCount();
+            others.onFresh(from, partner, now);
+        } else if (packet instanceof Packet.Promise promise && VoterIds.isDurable(from)) {
             forming.onPromise(from, promise.number());
         } else if (packet instanceof Packet.PromiseRecalled recall) {
             forming.onRecalled(from, recall.number());

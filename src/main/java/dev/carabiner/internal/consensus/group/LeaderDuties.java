@@ -7,7 +7,6 @@ import dev.carabiner.internal.consensus.packets.VotingStatus;
 import dev.carabiner.internal.consensus.seat.Seat;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
-import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.consensus.voters.AbsentVoters;
 import dev.carabiner.internal.consensus.voters.LivenessCheck;
 import dev.carabiner.internal.consensus.voters.OtherMembers;
@@ -77,7 +76,7 @@ public final class LeaderDuties {
         livenessCheck.expire(nowNanos).forEach(id -> others.liveness().onPingMissed(id, nowNanos));
         List<VoterSelection.Candidate> members = others.candidates(nowNanos);
         boolean stops = others.liveness().votingStatusOf(self) == VotingStatus.STOPPING;
-        nextVoters(present, members)
+        VoterSelection.next(present, members, plan)
                 .or(() -> Optional.of(present.voters())
                         .filter(same -> (stops && VoterSelection.quorumStays(present, members))
                                 || absent.isOutdated(seat.registers())))
@@ -97,13 +96,6 @@ public final class LeaderDuties {
         }
     }
 
-    private Optional<List<String>> nextVoters(Generation present, List<VoterSelection.Candidate> members) {
-        Set<String> out = present.members()
-                .filter(id -> VoterIds.isDurable(id) && others.isOut(present, id))
-                .collect(Collectors.toSet());
-        return VoterSelection.next(present, members, out, plan);
-    }
-
     /** Whether a member may leave now: it has no seat, or it stops and a quorum stays. */
     public boolean allowsLeave(String member, Optional<Seat> seat, long nowNanos) {
         Optional<Generation> votesIn =
@@ -117,7 +109,7 @@ public final class LeaderDuties {
         List<VoterSelection.Candidate> members = others.candidates(nowNanos);
         return others.liveness().votingStatusOf(member) == VotingStatus.STOPPING
                 && VoterSelection.quorumStays(votesIn.get(), members)
-                && nextVoters(votesIn.get(), members).isEmpty();
+                && VoterSelection.next(votesIn.get(), members, plan).isEmpty();
     }
 
     /** Handles a pong. A seal may have waited for it. */

@@ -18,9 +18,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Ends an outage of a group with durable voters. Journals may have been replaced by old copies
- * meanwhile, so the first leader cannot know that its log has every commit, nor that no other
- * history has served. Before it admits any call, it takes two steps:
+ * Ends an outage of a group. Journals may have been replaced by old copies meanwhile, so the first
+ * leader cannot know that its log has every commit, nor that no other history has served. Before it
+ * admits any call, it takes two steps:
  *
  * <ol>
  *   <li>It raises the token floor to its clock, above the tokens of any other history.
@@ -103,7 +103,7 @@ public final class OutageRecovery {
     public void onElected(Seat seat) {
         Generation present = seat.generation();
         attempt = Optional.empty();
-        if (!seat.mayHaveServed() || !present.hasDurableVoter()) {
+        if (!seat.mayHaveServed()) {
             onServed(); // There is no past that a backup could bring back.
         } else if (!plan.parks(present) && followsOutage(present)) {
             attempt = Optional.of(new Attempt(

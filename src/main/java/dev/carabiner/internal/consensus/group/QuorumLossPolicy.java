@@ -30,7 +30,11 @@ public final class QuorumLossPolicy {
         LEAVE_UNSTARTED,
         /** Leaves the group: only its voters knew what it has committed, and they have ended. */
         ABANDON,
-        /** Starts a new group with the registers of this one. It is parked until others join. */
+        /**
+         * Starts a new group with the registers of this one. It is parked until others join. Stored
+         * generations need this to open: one may name this voter, a vacant seat, and a voter that had
+         * no directory.
+         */
         CONTINUE_ALONE
     }
 

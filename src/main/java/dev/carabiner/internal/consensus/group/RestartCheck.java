@@ -15,7 +15,7 @@ import java.util.Optional;
  * Guards against one journal that is an old copy, as after the restore of a backup. Its member has
  * forgotten entries that it acknowledged, and could elect a leader that never had them.
  *
- * <p>So for ten seconds after a start, a durable member neither stands for election nor votes until
+ * <p>So for ten seconds after a start, a voter neither stands for election nor votes until
  * it knows where the logs of all other voters end. It then supports only the longest log, in a new
  * term. The restriction ends early once the member has caught up with a leader.
  */

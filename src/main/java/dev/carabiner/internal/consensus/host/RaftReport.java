@@ -194,13 +194,12 @@ final class RaftReport {
             case WHOLE ->
                 plan.seats() == 1
                         ? "the only voter is present; leases survive its restart, but not the loss of its disk"
-                        : "all " + present + " voters are present" + durability();
+                        : "all " + present + " voters are present";
             case DEGRADED ->
                 here
                         + (generation.voters().size() > plan.seats()
                                 ? "; going down to " + plan.seats() + " voters: stop no member yet"
-                                : "; the next member to join or return fills the vacancy")
-                        + durability();
+                                : "; the next member to join or return fills the vacancy");
             case PARKED ->
                 !status.hasMajority() && !durable.isEmpty()
                         ? "nothing is granted, renewed or released. " + awaitingDirectories(missing)
@@ -258,23 +257,6 @@ final class RaftReport {
                 + (awaited.size() == 1 ? " with its data directory" : " with their data directories")
                 + ", and service resumes by itself. If a directory is lost for good, start its member under the"
                 + " same name with an empty one";
-    }
-
-    /**
-     * Describes whether leases survive a restart of all members; empty if no voter is durable. They
-     * do if a majority is durable, because every commit then reaches at least one disk.
-     */
-    private String durability() {
-        long voters = generation.members().count();
-        String count = durable.size() == voters
-                ? "; each voter has a data directory"
-                : "; " + durable.size() + " of " + voters + " voters " + (durable.size() == 1 ? "has" : "have")
-                        + " a data directory";
-        return durable.isEmpty()
-                ? ""
-                : durable.size() >= generation.majority()
-                        ? count + ", so leases survive a restart of all members"
-                        : count + ", too few for leases to survive a restart of all members";
     }
 
     private String id(String voter) {

@@ -196,7 +196,7 @@ final class ElectionTiming {
 
     private int backoff() {
         int elections = state.term() - contactTerm;
-        return state.generation().hasDurableVoter() ? Math.max(1, Math.min(elections, BACKOFF_LIMIT)) : 1;
+        return Math.clamp(elections, 1, BACKOFF_LIMIT);
     }
 
     private Duration roundTrips(int count) {

@@ -70,8 +70,8 @@
  *       round. Each can cost an election, but no safety.
  * </ul>
  *
- * <p>Raft needs term, vote and log to survive a restart (3.8). Without a data directory they do
- * not, so such a member starts with a new id, and never gets its old seat.
+ * <p>Raft needs term, vote and log to survive a restart (3.8). So a member that has lost its journal
+ * starts with a new id, and never gets its old seat.
  */
 @NullMarked
 @CheckReturnValue

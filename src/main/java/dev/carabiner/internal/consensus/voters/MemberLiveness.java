@@ -1,6 +1,7 @@
 package dev.carabiner.internal.consensus.voters;
 
 import dev.carabiner.internal.consensus.packets.VotingStatus;
+import dev.carabiner.internal.consensus.state.VoterIds;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -127,7 +128,10 @@ public final class MemberLiveness {
         members.clear();
     }
 
-    /** Returns all members that were reachable within the last minute, and all voters. */
+    /**
+     * Returns all members that were reachable within the last minute, and all voters. One without a
+     * data directory must not vote, whatever it announces: it would forget its votes and its log.
+     */
     List<VoterSelection.Candidate> candidates(long nowNanos, Predicate<String> isFounder) {
         return members.entrySet().stream()
                 .map(each -> new VoterSelection.Candidate(
@@ -135,7 +139,7 @@ public final class MemberLiveness {
                         isFounder.test(each.getKey()),
                         each.getValue().reachable,
                         Duration.ofNanos(nowNanos - each.getValue().sinceNanos),
-                        each.getValue().votingStatus,
+                        VoterIds.isDurable(each.getKey()) ? each.getValue().votingStatus : VotingStatus.NON_VOTING,
                         Duration.ofNanos(nowNanos - each.getValue().seatedNanos),
                         each.getValue().location))
                 .toList();

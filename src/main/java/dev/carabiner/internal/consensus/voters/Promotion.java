@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 /**
  * Gives a spare the seat of a voter with a lower {@code cluster.priority}. Pure.
  *
- * <p>{@link VoterSelection} displaces a sound voter only to gain a founder or a durable voter, and
- * a promotion loses neither. So a leader that ignores priorities never undoes one. Each promotion
- * raises the sum of the voters' priorities, so promotions come to an end.
+ * <p>{@link VoterSelection} displaces a sound voter only to gain a founder, and a promotion loses
+ * none. So it never undoes a promotion. Each promotion raises the sum of the voters' priorities,
+ * so promotions come to an end.
  *
  * @param priorities by member; 0 for those that are left out
  * @param fit the voters that keep up, and the spares that have been healthy for long enough
@@ -29,7 +29,6 @@ public record Promotion(String leader, Map<String, Integer> priorities, Set<Stri
     private record Swap(Candidate spare, Candidate voter, List<Candidate> staying) {
         boolean keepsSafety() {
             return (spare.founder() || !voter.founder())
-                    && (spare.isDurable() || !voter.isDurable())
                     && crowding(Location::host) <= 0
                     && crowding(Location::zone) <= 0;
         }
@@ -45,7 +44,7 @@ public record Promotion(String leader, Map<String, Integer> priorities, Set<Stri
         List<Candidate> voters =
                 members.stream().filter(member -> present.contains(member.id())).toList();
         return members.stream()
-                .filter(spare -> fit.contains(spare.id()) && !voters.contains(spare))
+                .filter(spare -> spare.mayBecomeVoter() && fit.contains(spare.id()) && !voters.contains(spare))
                 .flatMap(spare -> swaps(spare, voters))
                 .filter(Swap::keepsSafety)
                 .min(bestFirst())

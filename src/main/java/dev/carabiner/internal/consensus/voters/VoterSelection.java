@@ -2,7 +2,6 @@ package dev.carabiner.internal.consensus.voters;
 
 import dev.carabiner.internal.consensus.packets.VotingStatus;
 import dev.carabiner.internal.consensus.state.Generation;
-import dev.carabiner.internal.consensus.state.VoterIds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -12,7 +11,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -24,14 +22,13 @@ public final class VoterSelection {
     static final Duration REPLACEMENT_DELAY = Duration.ofSeconds(3);
     /** How long a member must be reachable before it becomes a voter. */
     private static final Duration VOTE_DELAY = Duration.ofSeconds(1);
-    /** How long a founder or durable member must be reachable before it displaces a sound voter. */
+    /** How long a founder must be reachable before it displaces a sound voter. */
     private static final Duration DISPLACEMENT_DELAY = Duration.ofSeconds(30);
     /** How long a reachable voter may lack its seat before a new generation gives it one. */
     private static final Duration UNSEATED_TIMEOUT = Duration.ofSeconds(1);
 
-    /** Founders first, because they keep a second group from forming. Then durable members. */
-    static final Comparator<Candidate> RANK =
-            Comparator.comparing((Candidate member) -> !member.founder()).thenComparing(member -> !member.isDurable());
+    /** Founders first, because they keep a second group from forming. */
+    static final Comparator<Candidate> RANK = Comparator.comparing(member -> !member.founder());
 
     private VoterSelection() {}
 
@@ -55,10 +52,6 @@ public final class VoterSelection {
         static Candidate unknown(String id) {
             return new Candidate(
                     id, true, false, Duration.ZERO, VotingStatus.ELIGIBLE, Duration.ZERO, Location.UNKNOWN);
-        }
-
-        boolean isDurable() {
-            return VoterIds.isDurable(id);
         }
 
         /** Hides that a voter is stopping, so that it is replaced only once it is gone. */
@@ -93,17 +86,15 @@ public final class VoterSelection {
      * Returns the voters of the next generation, if one should start.
      *
      * <p>Members that stay rank before those that leave. Present voters rank before new ones,
-     * unless all voters are reachable and only the new one is a founder, or else durable. If
+     * unless all voters are reachable and only the new one is a founder. If
      * candidates are lacking but a majority is reachable, seats stay with voters that are gone, or
      * become vacant. With less than a majority, the generation shrinks to an odd number of those
      * that remain. A voter that {@linkplain VotingStatus#STOPPING stops} beside a quorum gives its seat only
-     * to a durable member.
+     * to a spare.
      *
      * @param members all that the leader knows, itself included
-     * @param out the durable voters that will never take part again
      */
-    public static Optional<List<String>> next(
-            Generation present, Collection<Candidate> members, Set<String> out, VoterPlan plan) {
+    public static Optional<List<String>> next(Generation present, Collection<Candidate> members, VoterPlan plan) {
         if (isSettled(present, members, plan)) {
             return Optional.empty();
         }
@@ -117,12 +108,11 @@ public final class VoterSelection {
             return Optional.empty();
         }
         List<Candidate> newcomers = newcomers(present, voters, members, plan);
-        boolean seatsStay = quorumStays(present, members)
-                && present.voters().size() == plan.seats()
-                && newcomers.stream().noneMatch(Candidate::isDurable);
+        boolean seatsStay =
+                quorumStays(present, members) && present.voters().size() == plan.seats() && newcomers.isEmpty();
         List<Candidate> seen =
                 seatsStay ? voters.stream().map(Candidate::asIfItCrashed).toList() : voters;
-        List<String> next = DurableQuorum.preservedIn(choose(present, seen, newcomers, plan), present, out);
+        List<String> next = choose(present, seen, newcomers, plan);
         boolean hasQuorum = next.stream()
                         .filter(id -> known.containsKey(id) && known.get(id).reachable())
                         .count()
@@ -179,18 +169,11 @@ public final class VoterSelection {
 
     /** Whether each seat has a voter that no other member would replace. This is the usual case. */
     private static boolean isSettled(Generation present, Collection<Candidate> members, VoterPlan plan) {
-        int healthy = 0;
-        boolean volatileVoter = false;
-        boolean durableSpare = false;
-        for (Candidate member : members) {
-            boolean votes = present.voters().contains(member.id());
-            if (member.founder() && stays(member) && !member.lacksSeat() && votes) {
-                healthy++;
-            }
-            volatileVoter |= votes && !member.isDurable();
-            durableSpare |= !votes && member.isDurable();
-        }
-        return healthy == plan.seats() && present.voters().size() == healthy && !(volatileVoter && durableSpare);
+        long healthy = members.stream()
+                .filter(member -> present.voters().contains(member.id()))
+                .filter(voter -> voter.founder() && stays(voter) && !voter.lacksSeat())
+                .count();
+        return healthy == plan.seats() && present.voters().size() == healthy;
     }
 
     private static List<String> choose(
@@ -223,7 +206,7 @@ public final class VoterSelection {
     }
 
     private static boolean mayDisplace(Candidate newcomer) {
-        return (newcomer.founder() || newcomer.isDurable()) && newcomer.since().compareTo(DISPLACEMENT_DELAY) >= 0;
+        return newcomer.founder() && newcomer.since().compareTo(DISPLACEMENT_DELAY) >= 0;
     }
 
     private static boolean stays(Candidate voter) {

@@ -1151,7 +1151,7 @@ paths:
                       starved: []
                       required: 3
                       survives: 1
-                      state: 'whole: all 3 voters are present; each voter has a data directory, so leases survive a restart of all members'
+                      state: 'whole: all 3 voters are present'
                       leader: node-2
                       group: 117667706470400000/5d0c7c5e@10.0.0.1:5901
                       generation: 4

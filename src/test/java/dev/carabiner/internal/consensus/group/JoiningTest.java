@@ -20,10 +20,12 @@ class JoiningTest {
     private final ManualTime time = new ManualTime();
     private final List<String> met = new ArrayList<>();
     private final List<Generation> formed = new ArrayList<>();
+    private final List<String> connected = new ArrayList<>(List.of("b"));
+    private final List<Packet> sent = new ArrayList<>();
     private final OpenContacts contacts = new OpenContacts() {
         @Override
         public Collection<String> connected() {
-            return List.of("b");
+            return connected;
         }
 
         @Override
@@ -39,7 +41,7 @@ class JoiningTest {
                 contacts,
                 new OtherMembers("a", contacts, (to, packet) -> {}),
                 time,
-                (to, packet) -> {},
+                (to, packet) -> sent.add(packet),
                 start -> formed.add(start.generation()));
     }
 
@@ -59,6 +61,22 @@ class JoiningTest {
         assertThat(formed)
                 .singleElement()
                 .satisfies(first -> assertThat(first.voters()).containsExactly("a"));
+    }
+
+    @Test
+    void members_withoutADirectory_doNotHelpToFormAGroup() {
+        Joining joining = joining(new VoterPlan(3));
+        // The first has the lowest id, so it would get the promise of this member.
+        connected.addAll(List.of("0", "dir:1:c", "dir:2:d"));
+        connected.forEach(id -> joining.receive(id, new Packet.Fresh(true, 0, List.of(), "", 0), Optional.empty()));
+
+        List.of("b", "dir:1:c").forEach(id -> joining.receive(id, new Packet.Promise(1), Optional.empty()));
+        joining.tick(VotingStatus.ELIGIBLE, new GenerationTracker("a"));
+        assertThat(sent).hasOnlyElementsOfType(Packet.Fresh.class);
+
+        joining.receive("dir:2:d", new Packet.Promise(1), Optional.empty());
+        joining.tick(VotingStatus.ELIGIBLE, new GenerationTracker("a"));
+        assertThat(sent).hasAtLeastOneElementOfType(Packet.Proposal.class);
     }
 
     /** Members that all know one address only would not find each other. */

@@ -253,23 +253,11 @@ class RaftReportTest {
     }
 
     @Test
-    void directories_ofAQuorum_surviveARestartOfAll() {
-        RaftStatus all = status(THREE, List.of(X, Y, Z), X, X, Y, Z);
+    void storedVoter_withoutADirectory_isNotDurable() {
         RaftStatus two = status(THREE, List.of(X, Y, A), X, X, Y, A);
 
-        assertThat(all.explanation())
-                .isEqualTo(
-                        "all 3 voters are present; each voter has a data directory, so leases survive a restart of all members");
-        assertThat(two.explanation()).contains("2 of 3 voters have a data directory, so leases survive");
         assertThat(two.group().orElseThrow().durable()).containsExactly("x", "y");
         assertThat(two.survives()).isEqualTo(1);
-    }
-
-    @Test
-    void directories_ofAMinority_areTooFew_andOfNoVoterAreNotMentioned() {
-        assertThat(status(THREE, List.of(X, A, B), X, X, A, B).explanation())
-                .contains("1 of 3 voters has a data directory, too few");
-        assertThat(status(THREE, List.of(A, B, C), A, A, B, C).explanation()).isEqualTo("all 3 voters are present");
     }
 
     @Test
@@ -278,7 +266,7 @@ class RaftReportTest {
 
         assertThat(status.state()).isEqualTo(State.DEGRADED);
         assertThat(status.group().orElseThrow().missing()).containsExactly("y");
-        assertThat(status.explanation()).contains("missing y;", "so leases survive");
+        assertThat(status.explanation()).contains("missing y;");
     }
 
     @Test

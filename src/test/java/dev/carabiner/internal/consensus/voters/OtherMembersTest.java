@@ -12,6 +12,19 @@ import org.junit.jupiter.api.Test;
 
 final class OtherMembersTest {
     @Test
+    void member_withoutADirectory_isNoCandidate_whateverItAnnounces() {
+        OpenContacts contacts = () -> List.of("b", "dir:1:c");
+        OtherMembers others = new OtherMembers("a", contacts, (to, packet) -> {});
+
+        contacts.connected().forEach(id -> others.liveness().onAnnounced(id, VotingStatus.ELIGIBLE, true, 0));
+
+        assertThat(others.candidates(0))
+                .filteredOn(member -> member.votingStatus() == VotingStatus.ELIGIBLE)
+                .extracting(VoterSelection.Candidate::id)
+                .containsExactly("dir:1:c");
+    }
+
+    @Test
     void news_giveTheNameOfAVoterThatWasNeverMet() {
         OpenContacts contacts = () -> List.of("b");
         OtherMembers others = new OtherMembers("a", contacts, (to, packet) -> {});

@@ -52,15 +52,23 @@ class PromotionTest {
         assertThat(next(PREFERRED, members, List.of("a", "b", "p"))).contains("a b p");
     }
 
-    /** A leader of 0.4.0 has only {@link VoterSelection}. */
     @Test
-    void promotions_end_andALeaderThatIgnoresPrioritiesUndoesNone() {
+    void spare_thatMustNotVote_isNotPromoted() {
+        List<Candidate> members = new ArrayList<>(members("a b c"));
+        members.add(new Candidate(
+                "p", true, true, Duration.ofMinutes(1), VotingStatus.NON_VOTING, Duration.ZERO, Location.UNKNOWN));
+
+        assertThat(next(PREFERRED, members, ids(members))).isEmpty();
+    }
+
+    @Test
+    void promotions_end_andTheSelectionOfVotersUndoesNone() {
         Random random = new Random(1);
         for (int run = 0; run < 2_000; run++) {
             List<Candidate> members = new ArrayList<>();
             Map<String, Integer> priorities = new HashMap<>();
             for (int i = 0; i < 7; i++) {
-                String id = (random.nextBoolean() ? "dir:1:n" : "n") + i;
+                String id = "n" + i;
                 members.add(member(
                         id, random.nextBoolean(), new Location(id, "h" + random.nextInt(7), "z" + random.nextInt(3))));
                 priorities.put(id, random.nextInt(3));
@@ -73,7 +81,7 @@ class PromotionTest {
                 assertThat(chosen).as("run %d", run).doesNotContain(Set.copyOf(voters));
                 chosen.add(Set.copyOf(voters));
                 Promotion promotion = new Promotion(voters.get(0), priorities, priorities.keySet());
-                next = VoterSelection.next(new Generation("0/g", 1, voters), members, Set.of(), plan)
+                next = VoterSelection.next(new Generation("0/g", 1, voters), members, plan)
                         .or(() -> promotion.next(voters, members));
             }
         }

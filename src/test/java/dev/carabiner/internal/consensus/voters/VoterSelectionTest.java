@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class VoterSelectionTest {
@@ -37,7 +36,7 @@ class VoterSelectionTest {
     }
 
     private static Optional<List<String>> next(VoterPlan plan, List<String> voters, Candidate... members) {
-        return VoterSelection.next(new Generation("0/g", 1, voters), List.of(members), Set.of(), plan);
+        return VoterSelection.next(new Generation("0/g", 1, voters), List.of(members), plan);
     }
 
     private static Optional<List<String>> next(Candidate... members) {
@@ -162,23 +161,5 @@ class VoterSelectionTest {
             members.add(better);
             assertThat(next(members.toArray(Candidate[]::new))).contains(List.of("a", "b", better.id()));
         }
-    }
-
-    @Test
-    void durableMember_takesThePlaceOfAVoterWithoutADirectory_whenItHasBeenHereForLong() {
-        assertThat(next(here("a", 99), here("b", 99), here("c", 99), here("dir:1:d", 29)))
-                .isEmpty();
-        assertThat(next(here("a", 99), here("b", 99), here("c", 99), here("dir:1:d", 30)))
-                .hasValueSatisfying(voters -> assertThat(voters).contains("dir:1:d"));
-    }
-
-    @Test
-    void durableVoter_thatTheDurableQuorumNeeds_keepsItsSeat_untilItsDirectoryIsLost() {
-        Generation present = new Generation("0/g", 1, List.of("dir:1:a", "dir:2:b", "c"));
-        List<Candidate> members = List.of(here("dir:1:a", 9), away("dir:2:b", 9), here("c", 9), here("d", 9));
-
-        assertThat(VoterSelection.next(present, members, Set.of(), THREE)).isEmpty();
-        assertThat(VoterSelection.next(present, members, Set.of("dir:2:b"), THREE))
-                .contains(List.of("dir:1:a", "c", "d"));
     }
 }
