@@ -56,21 +56,6 @@ final class ConsensusMutants {
                     failing("ReplicationTest#follower_thatFallsSilent_delaysOneCommitOnly"),
                     edit("Replication", "follower.held && !catchingUp", "false")),
             Mutant.of(
-                    "one of five commits what the leader and it have",
-                    "An entry is committed when a majority has it.",
-                    failing("SeatTest#follower_oneOfFive_waitsForTheCommitOfTheLeader"),
-                    edit(SEAT, "return generation.majority() == 2", "return generation.majority() <= 3")),
-            Mutant.of(
-                    "a follower commits entries of an earlier term",
-                    "Only entries of the present term are committed by counting.",
-                    failing("SeatTest#follower_withEntriesOfAnEarlierTerm_waitsForOneOfThePresentTerm"),
-                    edit(SEAT, "&& entries.get(entries.size() - 1).getTerm() == append.getTerm()", "")),
-            Mutant.of(
-                    "a follower commits a seal",
-                    "A leader that has not committed its seal knows that no other generation has begun.",
-                    failing("SeatTest#follower_withASeal_waitsForTheCommitOfTheLeader"),
-                    edit(SEAT, "isMajority && !log.hasSeal() && !SeatLog.hasSeal(entries)", "isMajority")),
-            Mutant.of(
                     "a follower that missed its leader once elects no other",
                     "After two time-outs, MicroRaft is taken to the next term.",
                     edit(SEAT, "if (timing.isLeaderSilent() && node", "if (false && node")),

@@ -18,10 +18,6 @@ final class JournalMutants {
     private static final String SEND = "log.afterStored(() -> listener.send(to, message));";
 
     static final List<Mutant> ALL = List.of(
-            Mutant.of(
-                    "a follower applies early beside disks",
-                    "The leader may not have synced the entry.",
-                    edit(SEAT, "== 2 && !durable", "== 2")),
             sendsAtOnce("an acknowledgement", "message instanceof AppendEntriesSuccessResponse"),
             Mutant.of(
                     "a repeated acknowledgement does not wait for the disk",

@@ -33,10 +33,6 @@ public record ForwardedCalls(LeaderDuties duties, RivalCheck rival, OutageRecove
         Operation operation = voterIndex < 0 || call.operation().isInternal()
                 ? call.operation()
                 : new Operation.Requested(voterIndex, call.id(), call.operation());
-        ownSeat.propose(operation, result -> {
-            if (!ownSeat.isKnownToRequester(operation, result)) {
-                sender.send(from, new Packet.Reply(call.id(), result));
-            }
-        });
+        ownSeat.propose(operation, result -> sender.send(from, new Packet.Reply(call.id(), result)));
     }
 }

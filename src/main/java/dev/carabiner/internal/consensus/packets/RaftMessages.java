@@ -166,13 +166,6 @@ public final class RaftMessages {
                 : Optional.empty();
     }
 
-    /** Returns the request with this commit index. */
-    public static RaftMessage withCommitIndex(AppendEntriesRequest append, long index) {
-        return index == append.getCommitIndex()
-                ? append
-                : builder(append).setCommitIndex(index).build();
-    }
-
     /** Returns a builder for a copy of the request. */
     public static AppendEntriesRequest.AppendEntriesRequestBuilder builder(AppendEntriesRequest template) {
         return MODEL.createAppendEntriesRequestBuilder()

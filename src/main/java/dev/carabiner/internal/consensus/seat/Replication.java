@@ -3,7 +3,6 @@ package dev.carabiner.internal.consensus.seat;
 import dev.carabiner.internal.consensus.packets.RaftMessages;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
-import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.ports.Distances;
 import dev.carabiner.internal.ports.Ticker;
 import dev.carabiner.internal.ports.Timers;
@@ -25,14 +24,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>It sends an append at the end of the event loop's iteration, with all new entries.
- *   <li>Where the leader and one follower are a majority, only one follower gets an entry at once:
- *       the one that requested the operation, or else the one with the shorter round trip. The
- *       other one gets it within {@link #CATCH_UP_DELAY}, together with later entries. A follower
- *       that fails therefore delays a commit by that time.
- *   <li>If such a generation has durable voters, each append costs two syncs. So while one commit
- *       is in flight, new entries wait, and share the next append. The faster follower gets them
- *       all, because no follower applies an entry early. The other one catches up every
- *       {@link #DURABLE_LAG_LIMIT}, or sooner if a commit is overdue.
+ *   <li>Where the leader and one follower are a majority, only the follower with the shorter round
+ *       trip gets an entry at once. The other one catches up every {@link #LAG_LIMIT}, or sooner if a
+ *       commit is overdue. So a follower that fails delays a commit by {@link #CATCH_UP_DELAY}.
+ *   <li>Each append costs two syncs. So while a commit of such a generation is in flight, new entries
+ *       wait, and share the next append.
  *   <li>It drops an append that only carries the commit index. The next append or heartbeat carries
  *       that index too.
  * </ul>
@@ -50,13 +46,11 @@ import org.jspecify.annotations.Nullable;
 final class Replication {
     static final Duration CATCH_UP_DELAY = Duration.ofMillis(5);
 
-    /** The number of entries that a follower may lag before the leader sends them. */
-    static final int HELD_LIMIT = 32;
+    /** For how long the second follower may lag before the leader sends it the entries. */
+    static final Duration LAG_LIMIT = Duration.ofMillis(50);
 
-    /** With durable voters: for how long, and by how many entries, the second follower may lag. */
-    static final Duration DURABLE_LAG_LIMIT = Duration.ofMillis(50);
-
-    static final int DURABLE_HELD_LIMIT = 512;
+    /** By how many entries it may lag. */
+    static final int HELD_LIMIT = 512;
 
     /** How far back a new leader begins with a far follower: more than is usually in flight. */
     private static final int FAR_STEP_BACK = 64;
@@ -67,7 +61,7 @@ final class Replication {
     private static final int LAST_APPENDS_LIMIT = 8;
 
     private final Generation generation;
-    private final boolean durable;
+
     private final SeatLog log;
     private final Timers timers;
     private final Ticker ticker;
@@ -78,8 +72,7 @@ final class Replication {
     private final Map<String, Follower> followers = new LinkedHashMap<>();
     private @Nullable Follower fastest;
 
-    // The last entry that the leader sends to the fastest follower first. It does so if no follower
-    // requested the operation, or if the generation has durable voters.
+    /** The last entry that the leader sends to the fastest follower first. */
     private long awaitedIndex;
 
     private boolean flushing;
@@ -136,7 +129,7 @@ final class Replication {
             BiConsumer<String, RaftMessage> send) {
         this.toQuorum = toQuorum;
         this.generation = generation;
-        this.durable = generation.hasDurableVoter();
+
         this.log = log;
         this.timers = environment.timers();
         this.ticker = environment.ticker();
@@ -187,11 +180,9 @@ final class Replication {
     /** Decides which followers get the next entry at once. Call this before it is appended. */
     void onPropose(Operation operation) {
         long index = log.lastIndex() + 1;
-        Follower requester = requesterOf(operation);
         if (operation.isInternal()) {
             followers.values().forEach(follower -> follower.urgentIndex = index);
-        } else if (requester != null && !durable) {
-            requester.urgentIndex = index;
+
         } else {
             awaitedIndex = index;
         }
@@ -215,7 +206,6 @@ final class Replication {
     boolean hasLostEntries(String from, AppendEntriesFailureResponse rejection) {
         Follower follower = followers.get(from);
         return follower != null
-                && VoterIds.isDurable(from)
                 && follower.matchIndex > 0
                 && rejection.getExpectedNextIndex() <= follower.matchIndex + 1;
     }
@@ -236,23 +226,7 @@ final class Replication {
 
     boolean isUpToDate(String id) {
         Follower follower = followers.get(id);
-        return follower != null
-                && follower.matchIndex > 0
-                && log.lastApplied() - follower.matchIndex <= 2 * DURABLE_HELD_LIMIT;
-    }
-
-    /** Whether the follower that requested an operation has acknowledged its entry. */
-    boolean requesterHas(Operation operation, long index) {
-        Follower requester = requesterOf(operation);
-        return requester != null && requester.matchIndex >= index;
-    }
-
-    /** Returns the follower that requested an operation, if its log has matched in this term. */
-    private @Nullable Follower requesterOf(Operation operation) {
-        Follower follower = operation instanceof Operation.Requested requested
-                ? followers.get(generation.voters().get(requested.voter()))
-                : null;
-        return follower != null && follower.matchIndex >= Generation.OPENING_INDEX ? follower : null;
+        return follower != null && follower.matchIndex > 0 && log.lastApplied() - follower.matchIndex <= 2 * HELD_LIMIT;
     }
 
     private void flushSoon() {
@@ -298,16 +272,16 @@ final class Replication {
     private boolean keepsUp(Follower follower) {
         return !follower.cut
                 && (follower.matchIndex > 0 || follower.stepBack <= FAR_STEP_BACK)
-                && log.lastIndex() - follower.sentIndex <= DURABLE_HELD_LIMIT
+                && log.lastIndex() - follower.sentIndex <= HELD_LIMIT
                 && follower.delayNanos(ticker.nanoTime()) < 3 * toQuorum.get().toNanos();
     }
 
     private boolean isNeeded(Follower follower) {
-        if (durable && generation.majority() == 2 && isCommitInFlight()) {
+        if (generation.majority() == 2 && isCommitInFlight()) {
             return false;
         }
         return generation.majority() > 2
-                || log.lastIndex() - follower.sentIndex >= (durable ? DURABLE_HELD_LIMIT : HELD_LIMIT)
+                || log.lastIndex() - follower.sentIndex >= HELD_LIMIT
                 || follower.urgentIndex > log.lastApplied()
                 || (follower == fastest && awaitedIndex > log.lastApplied());
     }
@@ -326,9 +300,9 @@ final class Replication {
     /** @param dueIndex the entry that should be committed by now */
     private void catchUp(long dueIndex) {
         catchingUp = false;
-        boolean mayLag = durable && log.lastApplied() >= dueIndex;
+        boolean mayLag = log.lastApplied() >= dueIndex;
         for (Follower follower : followers.values()) {
-            if (follower.held && mayLag && ticker.nanoTime() - follower.sentNanos < DURABLE_LAG_LIMIT.toNanos()) {
+            if (follower.held && mayLag && ticker.nanoTime() - follower.sentNanos < LAG_LIMIT.toNanos()) {
                 flushSoon();
             } else if (follower.held) {
                 sendHeld(follower);

@@ -14,7 +14,6 @@ import io.microraft.RaftNode;
 import io.microraft.RaftRole;
 import io.microraft.exception.CannotReplicateException;
 import io.microraft.exception.NotLeaderException;
-import io.microraft.model.log.LogEntry;
 import io.microraft.model.message.AppendEntriesFailureResponse;
 import io.microraft.model.message.AppendEntriesRequest;
 import io.microraft.model.message.AppendEntriesSuccessResponse;
@@ -68,7 +67,7 @@ public final class Seat {
     private final SeatExecutor executor;
     private final Timers timers;
     private final boolean parked;
-    private final boolean durable;
+
     private final SeatListener listener;
     private final RaftNode node;
     private final RegisterStateMachine stateMachine;
@@ -95,7 +94,7 @@ public final class Seat {
     public Seat(SeatState state, String self, ConsensusEnvironment environment, boolean parked, SeatListener listener) {
         LogLimits logLimits = environment.logLimits();
         this.generation = state.generation();
-        this.durable = generation.hasDurableVoter();
+
         this.self = new Voter(self);
         this.parked = parked;
         this.listener = listener;
@@ -256,7 +255,7 @@ public final class Seat {
             if (append.getTerm() >= term) {
                 recordLeaderContact();
             }
-            node.handle(RaftMessages.withCommitIndex(append, commitIndexAfter(append)));
+            node.handle(append);
         } else if (message instanceof AppendEntriesFailureResponse refusal) {
             if (refusal.getTerm() == term && replication.hasLostEntries(from, refusal)) {
                 forceTerm(term + 1); // Step down: only a new leader resends acknowledged entries.
@@ -269,28 +268,6 @@ public final class Seat {
             }
             node.handle(message);
         }
-    }
-
-    /**
-     * Returns the commit index that holds once this follower has accepted an append.
-     *
-     * <p>An entry of the current term is committed when a majority has it (Raft, section 5.4.2).
-     * Where two voters are a majority, the leader and this follower suffice, so the follower need
-     * not wait for the leader's commit index. There are two exceptions. Only the leader commits a
-     * seal: see {@link #possibleSuccessors}. And with durable voters, the leader may not have synced yet.
-     */
-    private long commitIndexAfter(AppendEntriesRequest append) {
-        List<LogEntry> entries = append.getLogEntries();
-        long last = append.getPreviousLogIndex() + entries.size();
-        boolean isMajority = appliesEarly()
-                && last > Generation.OPENING_INDEX
-                && !entries.isEmpty()
-                && entries.get(entries.size() - 1).getTerm() == append.getTerm();
-        return isMajority && !log.hasSeal() && !SeatLog.hasSeal(entries) ? last : append.getCommitIndex();
-    }
-
-    private boolean appliesEarly() {
-        return generation.majority() == 2 && !durable;
     }
 
     private static boolean isResponse(RaftMessage message) {
@@ -456,17 +433,6 @@ public final class Seat {
             }
         });
         returned[0] = true;
-    }
-
-    /**
-     * Whether the follower that requested an operation has already applied its entry, and so needs
-     * no response: see {@link #commitIndexAfter}.
-     */
-    public boolean isKnownToRequester(Operation operation, OperationResult result) {
-        return appliesEarly()
-                && !sealing
-                && result instanceof OperationResult.Applied applied
-                && replication.requesterHas(operation, applied.at().index());
     }
 
     /** Whether the group has begun to serve. */

@@ -85,20 +85,6 @@ public final class SeatLog extends NopRaftStore {
         storage.afterSyncExcept(Math.max(0, lastIndex() - index), task);
     }
 
-    /** Whether an unapplied entry is a seal. */
-    boolean hasSeal() {
-        return hasSeal(after(lastApplied()));
-    }
-
-    static boolean hasSeal(List<LogEntry> entries) {
-        for (LogEntry entry : entries) {
-            if (entry.getOperation() instanceof Operation.Seal) {
-                return true;
-            }
-        }
-        return false;
-    }
-
     long lastIndex() {
         return entries.size();
     }

@@ -17,10 +17,6 @@
  *   <li>Followers apply the entry when a later append carries the commit index.
  * </ol>
  *
- * <p>Without data directories, no step waits for a sync. With three seats, a follower then applies
- * an entry on arrival, because it and the leader are a majority. So a voter that forwards an
- * operation finds the result in its own log, and needs no response from the leader.
- *
  * <h2>A change of leader</h2>
  *
  * <ol>

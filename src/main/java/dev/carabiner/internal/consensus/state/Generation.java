@@ -91,11 +91,6 @@ public record Generation(String group, long number, List<String> voters) {
         return voters.stream().filter(voter -> !isVacant(voter));
     }
 
-    /** Whether a voter has a data directory, and so can return without its unsynced entries. */
-    public boolean hasDurableVoter() {
-        return voters.stream().anyMatch(VoterIds::isDurable);
-    }
-
     public Generation after(Operation.Seal seal) {
         return new Generation(group, seal.timeline().map(Timeline::first).orElse(number + 1), seal.voters());
     }

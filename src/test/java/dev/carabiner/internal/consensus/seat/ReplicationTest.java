@@ -26,7 +26,6 @@ import org.junit.jupiter.api.Test;
 /** Plays MicroRaft to the replication of leader {@code a}, whose followers have three entries. */
 class ReplicationTest {
     private static final Operation READ = new Operation.Read("r");
-    private static final Operation OF_C = new Operation.Requested(2, 7, READ);
 
     private final ManualTime time = new ManualTime();
     private final List<String> sent = new ArrayList<>();
@@ -108,75 +107,48 @@ class ReplicationTest {
     }
 
     @Test
-    void entry_thatAFollowerAskedFor_goesBackToIt() {
+    void entries_waitWhileACommitIsInFlight() {
         Replication replication = leading("b", "c");
-        propose(replication, OF_C, "b", "c");
+        propose(replication, READ, "b", "c");
+        assertThat(sentWithin(Duration.ZERO)).containsExactly("b[4]");
 
-        assertThat(sentWithin(Duration.ZERO)).containsExactly("c[4]");
-        assertThat(replication.requesterHas(OF_C, 4))
-                .as("the append may be lost")
-                .isFalse();
-        replication.onAcknowledged("c", 4);
-        assertThat(replication.requesterHas(OF_C, 4)).isTrue();
-    }
-
-    @Test
-    void entries_besideDisks_waitWhileACommitIsInFlight() {
-        Replication replication = leading("dir:1:b", "dir:2:c");
-        propose(replication, READ, "dir:1:b", "dir:2:c");
-        assertThat(sentWithin(Duration.ZERO)).containsExactly("dir:1:b[4]");
-
-        propose(replication, OF_C);
+        propose(replication, READ);
         assertThat(sentWithin(Duration.ofMillis(1))).isEmpty();
 
-        replication.onAcknowledged("dir:1:b", 4);
+        replication.onAcknowledged("b", 4);
         applied = 4;
-        replication.offer("dir:1:b", appendAfter(4));
-        propose(replication, OF_C);
-        assertThat(sentWithin(Duration.ZERO)).containsExactly("dir:1:b[5, 6]");
+        replication.offer("b", appendAfter(4));
+        propose(replication, READ);
+        assertThat(sentWithin(Duration.ZERO)).containsExactly("b[5, 6]");
     }
 
     @Test
-    void entries_besideDisks_reachTheOtherFollowerLateIfTheyAreCommitted() {
-        Replication replication = leading("dir:1:b", "dir:2:c");
-        propose(replication, READ, "dir:1:b", "dir:2:c");
-        assertThat(sentWithin(Duration.ZERO)).containsExactly("dir:1:b[4]");
-        replication.onAcknowledged("dir:1:b", 4);
-        applied = 4;
-
-        assertThat(sentWithin(Replication.DURABLE_LAG_LIMIT.minusMillis(1))).isEmpty();
-        assertThat(sentWithin(Duration.ofMillis(1))).containsExactly("dir:2:c[4]");
-    }
-
-    @Test
-    void entries_besideDisks_reachTheOtherFollowerSoonIfTheirCommitIsOverdue() {
-        Replication replication = leading("dir:1:b", "dir:2:c");
-        propose(replication, READ, "dir:1:b", "dir:2:c");
-
-        assertThat(sentWithin(Replication.CATCH_UP_DELAY)).containsExactly("dir:1:b[4]", "dir:2:c[4]");
-    }
-
-    @Test
-    void follower_thatIsFarAway_isNotPreferredForHavingAsked() {
+    void entries_reachTheOtherFollowerLateIfTheyAreCommitted() {
         Replication replication = leading("b", "c");
-        propose(replication, OF_C, "b", "c");
-        assertThat(sentWithin(Duration.ofMillis(4))).containsExactly("c[4]");
-        replication.onAcknowledged("c", 4);
+        propose(replication, READ, "b", "c");
+        assertThat(sentWithin(Duration.ZERO)).containsExactly("b[4]");
+        replication.onAcknowledged("b", 4);
         applied = 4;
 
-        propose(replication, READ, "c");
-        assertThat(sentWithin(Duration.ZERO)).containsExactly("b[4, 5]");
+        assertThat(sentWithin(Replication.LAG_LIMIT.minusMillis(1))).isEmpty();
+        assertThat(sentWithin(Duration.ofMillis(1))).containsExactly("c[4]");
     }
 
     @Test
-    void follower_thatLacksManyEntries_getsThemAtOnce() {
+    void follower_thatLacksManyEntries_getsThemWithTheNextCommit() {
         Replication replication = leading("b", "c");
         propose(replication, READ, "b", "c");
         for (int i = 1; i < Replication.HELD_LIMIT; i++) {
             propose(replication, READ);
         }
 
-        assertThat(sentWithin(Duration.ZERO)).hasSize(2);
+        assertThat(sentWithin(Duration.ZERO)).singleElement().asString().startsWith("b[4, ");
+
+        replication.onAcknowledged("b", log.lastIndex());
+        applied = log.lastIndex();
+        propose(replication, READ);
+
+        assertThat(sentWithin(Duration.ZERO)).singleElement().asString().startsWith("c[4, ");
     }
 
     @Test

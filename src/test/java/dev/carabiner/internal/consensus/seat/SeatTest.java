@@ -202,7 +202,7 @@ class SeatTest {
     }
 
     @Test
-    void follower_thatMakesAMajorityWithTheLeader_appliesAnEntryAtOnce() {
+    void follower_thatAppliesItsOwnRequest_answersIt() {
         seat.start("");
         OperationResult written = new OperationResult.Applied(new Version(1, 4), new Version(1, 4), Optional.empty());
         Operation write = new Operation.Write("r", Version.NONE, Buffer.buffer("1"));
@@ -210,44 +210,12 @@ class SeatTest {
         seat.receive("b", append(1, 0, 0, 3, 0));
         seat.receive("b", append(1, 1, 3, 0, List.of(entry(1, 4, new Operation.Requested(0, 7, write)))));
         seat.receive("b", append(1, 1, 4, 0, List.of(entry(1, 5, new Operation.Requested(1, 8, write)))));
+        assertThat(applied).as("the leader may not have synced them").isEmpty();
+
+        seat.receive("b", append(1, 1, 5, 0, 5));
 
         assertThat(applied).containsExactly(1L, 2L, 3L, 4L, 5L);
         assertThat(answered).containsExactly(Map.entry(7L, written));
-    }
-
-    @Test
-    void follower_oneOfFive_waitsForTheCommitOfTheLeader() {
-        Seat oneOfFive = seat(new Generation("0/g", 1, List.of("a", "b", "c", "d", "e")), false);
-        oneOfFive.start("");
-
-        oneOfFive.receive("b", append(1, 0, 0, 3, 0));
-
-        assertThat(applied).isEmpty();
-    }
-
-    @Test
-    void follower_withEntriesOfAnEarlierTerm_waitsForOneOfThePresentTerm() {
-        seat.start("");
-
-        seat.receive("b", append(2, 0, 0, 0, List.of(entry(1, 1), entry(1, 2), entry(1, 3))));
-        assertThat(applied).isEmpty();
-
-        seat.receive("b", append(2, 1, 3, 1, 0));
-        assertThat(applied).hasSize(4);
-    }
-
-    @Test
-    void follower_withASeal_waitsForTheCommitOfTheLeader() {
-        seat.start("");
-        LogEntry seal = entry(1, 4, new Operation.Seal(List.of("a", "b", "c"), "a"));
-
-        seat.receive("b", append(1, 0, 0, 3, 0));
-        seat.receive("b", append(1, 1, 3, 0, List.of(seal)));
-        seat.receive("b", append(1, 1, 4, 1, 0));
-        assertThat(applied).hasSize(3);
-
-        seat.receive("b", append(1, 1, 5, 0, 5));
-        assertThat(applied).hasSize(5);
     }
 
     private List<AppendEntriesRequest> appends() {
