@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Tests how registers and their tokens pass from one group to another. */
@@ -171,14 +172,17 @@ class GroupChangeTest {
     void voter_thatCannotApplyAnEntry_appliesItLater() {
         ConsensusTestCluster cluster = new ConsensusTestCluster("a", "b", "c");
         cluster.write("a", number(5));
-        cluster.outOfMemory = "b";
+        cluster.outOfMemory = "a";
 
         var _ = cluster.leader().call(new Operation.Raise(70));
         cluster.pass(LONG);
-        cluster.end("c");
+        var _ = cluster.leader()
+                .seal(Stream.of("a", "b", "c").map(cluster::voter).toList(), cluster.voter("a"));
+        cluster.pass(LONG);
 
         assertThat(cluster.outOfMemory).isEmpty();
-        assertThat(cluster.read("b")).contains(number(70));
+        assertThat(cluster.leaderId()).isEqualTo("a");
+        assertThat(cluster.read("a")).contains(number(70));
     }
 
     /** Seeds 3038543 and 3975982: the new group gave way to the old one, and all registers were lost. */

@@ -247,7 +247,7 @@ final class FormingSimulation {
         scheduler.runFor(CUT);
     }
 
-    /** The restarted members give the group up during a cut. They meet its voter again, and then each other. */
+    /** The restarted members are cut off. They meet the last voter again, and then each other. */
     private void returnToTheLastVoter() {
         hosts.startTogether(loseTwoVoters(), 1, 2, 3);
         scheduler.runFor(CUT);

@@ -36,10 +36,6 @@ final class FormingMutants {
                     "Those that are missing must be too few for a quorum.",
                     edit("BootstrapPolicy", "? found.size() : 0", "? 0 : 0")),
             Mutant.of(
-                    "a name with several members counts as one founder",
-                    "The number of founders is unknown then.",
-                    edit("BootstrapPolicy", "oneEach &&", "")),
-            Mutant.of(
                     "a list that is too short names the founders",
                     "They could never fill the seats.",
                     edit("BootstrapPolicy", "&& found.size() >= plan.seats()", "")),
@@ -47,14 +43,6 @@ final class FormingMutants {
                     "every member is a founder",
                     "Only those at the seeds are counted.",
                     edit("BootstrapPolicy", "ids.isAmong(id, mesh.membersAtSeeds())", "true")),
-            Mutant.of(
-                    "a refusal always counts as an end",
-                    "Without known founders, a firewall would make a second group.",
-                    edit("BootstrapPolicy", "founderCount() == 0", "false")),
-            Mutant.of(
-                    "a refusal proves that a member was replaced",
-                    "A firewall refuses too.",
-                    edit("MeshPeers", "(id), Evidence.REPLACED", "(id), Evidence.REFUSED")),
             Mutant.of(
                     "the search ends before each seed is dialled",
                     "A running member may be at any seed.",
@@ -76,13 +64,6 @@ final class FormingMutants {
                     "It may know the address of none.",
                     edit("Announcements", "others.fresh().stream()", "Stream.empty()")),
             Mutant.of(
-                    "a member forms a group although it has heard of one",
-                    "It joins that group, or waits for an operator.",
-                    edit(
-                            "Joining",
-                            "private boolean knowsOfGroup() {",
-                            "private boolean knowsOfGroup() { if (true) return false;")),
-            Mutant.of(
                     "a member proposes a group before a connected voter has spoken",
                     "It may have the last copy of the registers.",
                     edit("Joining", ": !awaitsAnnouncement()", ": true")),
@@ -90,10 +71,6 @@ final class FormingMutants {
                     "a member accepts a group before a connected voter has spoken",
                     "The proposer may not reach that voter.",
                     edit("Joining", "&& !awaitsAnnouncement()", "")),
-            Mutant.of(
-                    "new members form an empty group beside the last voter",
-                    "They wait for an operator.",
-                    edit("Joining", "keeper.isPresent()", "false")),
             Mutant.of(
                     "a member without a vote forms a group",
                     "It waits for a voter.",

@@ -49,7 +49,7 @@ final class GroupMutants {
             Mutant.of(
                     "an operator begins anew behind a firewall",
                     "A refused connection proves nothing.",
-                    failing("GroupChangeTest#beginAnew_withoutProofThatAMajorityHasEnded_isRefused"),
+                    failing("QuorumLossPolicyTest#loss_isProvenByVotersThatGiveUpTheirSeats_andNotByRefusals"),
                     edit(
                             "QuorumLossPolicy",
                             "others.count(present, id -> others.isOut(present, id))",
@@ -59,6 +59,34 @@ final class GroupMutants {
                     "A partition may hide the group that runs.",
                     failing("GroupChangeTest#threeNewMembers_behindAPartitionWithoutAJoinList_waitForTheGroup"),
                     edit("Joining", "peers.mayForm()", "true")),
+            Mutant.of(
+                    "a name with several members counts as one founder",
+                    "The number of founders is unknown then.",
+                    failing("MeshPeersTest#refusal_whereANameLeadsToSeveralMembers_isNoEnd"),
+                    edit("BootstrapPolicy", "oneEach &&", "")),
+            Mutant.of(
+                    "a refusal always counts as an end",
+                    "Without known founders, a firewall would make a second group.",
+                    failing("MeshPeersTest#refusal_whereANameLeadsToSeveralMembers_isNoEnd"),
+                    edit("BootstrapPolicy", "founderCount() == 0", "false")),
+            Mutant.of(
+                    "a refusal proves that a member was replaced",
+                    "A firewall refuses too.",
+                    failing("MeshPeersTest#refusal_amongKnownFounders_isAnEndButNoProof"),
+                    edit("MeshPeers", "(id), Evidence.REPLACED", "(id), Evidence.REFUSED")),
+            Mutant.of(
+                    "a member forms a group although it has heard of one",
+                    "It joins that group, or waits for an operator.",
+                    failing("RivalGroupTest#members_ofADissolvedGroup_waitForTheRival_butNotForEver"),
+                    edit(
+                            "Joining",
+                            "private boolean knowsOfGroup() {",
+                            "private boolean knowsOfGroup() { if (true) return false;")),
+            Mutant.of(
+                    "new members form an empty group beside the last voter",
+                    "They wait for an operator.",
+                    failing("JoiningTest#member_thatHearsTheLastVoterOfALostGroup_formsNoEmptyOne"),
+                    edit("Joining", "keeper.isPresent()", "false")),
             Mutant.of(
                     "the search ends during a handshake",
                     "That peer may have a group.",

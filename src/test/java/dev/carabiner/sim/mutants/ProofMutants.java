@@ -19,6 +19,7 @@ final class ProofMutants {
             Mutant.of(
                     "a group ends on the word of another leader",
                     "That leader has to commit an entry first.",
+                    failing("RivalGroupTest#leader_thatWakesFromAPause_doesNotDissolveTheGroupThatReplacedItsOwn"),
                     edit(
                             "GenerationPolicy",
                             "rival.probe(from, announcement.generation(), nowNanos);",
@@ -26,6 +27,7 @@ final class ProofMutants {
             Mutant.of(
                     "a voter that has given up its seat still counts",
                     "The others go on without it, or call for an operator.",
+                    failing("QuorumLossPolicyTest#loss_isProvenByVotersThatGiveUpTheirSeats_andNotByRefusals"),
                     edit(OTHERS, "left.put(id, declared);", "")),
             Mutant.of(
                     "a follower far behind is searched for entry by entry",
@@ -34,6 +36,7 @@ final class ProofMutants {
             Mutant.of(
                     "a voter that has served is taken for one that never did",
                     "It may have had a write that the last voter lacks.",
+                    failing("GenerationTrackerTest#renounce_afterTheGroupWasLeft_saysWhetherItMayHaveServed"),
                     edit("GenerationTracker", "served.contains(group)", "false")),
             Mutant.of(
                     "a voter ends only at its address",
@@ -52,7 +55,7 @@ final class ProofMutants {
             Mutant.of(
                     "a member leaves the last voter",
                     "It could form an empty group with others.",
-                    failing(LOST + "memberWithoutASeat_thatHearsTheLastVoter_staysInItsGroup"),
+                    failing("QuorumLossPolicyTest#memberWithoutASeat_staysInItsGroupOnlyIfItHearsAVoter"),
                     edit("QuorumLossPolicy", "&& !others.hasReachableVoter(view.nowNanos())", "")),
             Mutant.of(
                     "any survivor is named",

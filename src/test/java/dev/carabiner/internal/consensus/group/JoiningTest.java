@@ -13,6 +13,7 @@ import dev.carabiner.internal.ports.ManualTime;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -77,6 +78,22 @@ class JoiningTest {
         joining.receive("dir:2:d", new Packet.Promise(1), Optional.empty());
         joining.tick(VotingStatus.ELIGIBLE, new GenerationTracker("a"));
         assertThat(sent).hasAtLeastOneElementOfType(Packet.Proposal.class);
+    }
+
+    @Test
+    void member_thatHearsTheLastVoterOfALostGroup_formsNoEmptyOne() {
+        Joining joining = joining(new VoterPlan(1));
+        Generation lost = new Generation("0/g", 1, Generation.withVacant(List.of("dir:1:c"), 3));
+        joining.receive("b", new Packet.Fresh(false, 0, List.of(), "", 0), Optional.empty());
+
+        assertThat(joining.onAnnouncement(
+                        "dir:1:c",
+                        new Packet.Announcement(lost, true, "", VotingStatus.ELIGIBLE, false, true, 1, Map.of())))
+                .isFalse();
+        joining.tick(VotingStatus.ELIGIBLE, new GenerationTracker("a"));
+
+        assertThat(formed).isEmpty();
+        assertThat(joining.lastVoter()).contains("dir:1:c");
     }
 
     /** Members that all know one address only would not find each other. */

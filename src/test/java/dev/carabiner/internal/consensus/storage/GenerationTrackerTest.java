@@ -50,6 +50,16 @@ class GenerationTrackerTest {
     }
 
     @Test
+    void renounce_afterTheGroupWasLeft_saysWhetherItMayHaveServed() {
+        Packet.Start start = start(0, "a", "b", "c");
+        assertThat(generations.begin(start)).isTrue();
+
+        generations.leave(true);
+
+        assertThat(generations.renounce(start.generation(), false)).contains(new Packet.Left("0/g", 0, true));
+    }
+
+    @Test
     void begins_afterTheGroupWasLeft_onlyALaterGeneration() {
         assertThat(generations.begin(start(3, "a", "b", "c"))).isTrue();
 
