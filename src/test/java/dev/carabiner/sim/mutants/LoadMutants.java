@@ -60,6 +60,16 @@ final class LoadMutants {
                     failing("LockRouterTest#calls_toASlowOwner_areNotRepeatedButForOneProbeASecond"),
                     edit("LossProbe", "if (attempt < newestReplied)", "if (true)")),
             Mutant.of(
+                    "a retried acquire closes its first attempt",
+                    "Waits that arrive in an outage keep their order.",
+                    failing("ShardLaneTest#waits_thatArriveInAnOutage_keepTheirOrder"),
+                    edit("Call", "target().isAcquire() ? 1 : 0", "0")),
+            Mutant.of(
+                    "each moved reply begins the pause anew",
+                    "Calls that are moved keep their order.",
+                    failing("ShardLaneTest#waits_thatAreMovedAfterAnOutage_keepTheirOrder"),
+                    edit("Call", "&& !moving", "")),
+            Mutant.of(
                     "releases take no turns",
                     "A flood of releases holds up no other connection.",
                     failing("LockRouterTest#release_behindTheFloodOfAnotherConnection_takesTurnsWithIt"),

@@ -56,6 +56,9 @@ public final class Call {
     private long lastSentNanos;
     private int sends;
     private int moves;
+    /** Whether the call pauses after a {@code moved} reply. */
+    private boolean moving;
+
     private boolean ended;
 
     /**
@@ -119,6 +122,7 @@ public final class Call {
     /** Makes the next attempt, or fails the call if it is over. */
     void attempt() {
         timer.ifPresent(Timers.Timer::cancel);
+        moving = false;
         long now = now();
         if (route.closed || isOver(now)) {
             fail();
@@ -182,7 +186,8 @@ public final class Call {
     private void sendTo(String owner, long now) {
         AttemptId attempt = route.outbox.nextAttempt();
         while (openAttempts.size() >= (target().isRenewal() ? OPEN_RENEWAL_LIMIT : OPEN_ATTEMPT_LIMIT)) {
-            route.outbox.close(openAttempts.remove(0));
+            // The first attempt of an acquire keeps its place in the inbox of an owner that cannot commit.
+            route.outbox.close(openAttempts.remove(target().isAcquire() ? 1 : 0));
         }
         openAttempts.add(attempt.number());
         route.outbox.awaitReply(attempt.number(), reply -> onReply(owner, attempt.number(), now, reply));
@@ -200,7 +205,10 @@ public final class Call {
             // A newer ring redirects the call at once. Until it arrives, or while the new owner
             // still has an older ring, the call can only retry.
             route.ring.hint(moved.ringVersion());
-            if (lastOwner.equals(Optional.of(from))) { // Otherwise the new owner has the command already.
+            // If the last attempt went elsewhere, the new owner has the command already. Each open
+            // attempt gets this reply, and a pause that began anew would let later calls pass.
+            if (lastOwner.equals(Optional.of(from)) && !moving) {
+                moving = true;
                 retryAfter(RETRY_DELAY.multipliedBy(++moves > QUICK_MOVE_LIMIT ? QUICK_MOVE_LIMIT : 1));
                 route.notServedBy(from);
             }

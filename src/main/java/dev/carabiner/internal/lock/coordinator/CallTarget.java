@@ -37,6 +37,10 @@ public record CallTarget(int shard, List<LeaseKey> leases, CallPriority priority
         return priority == CallPriority.RENEWAL;
     }
 
+    boolean isAcquire() {
+        return priority == CallPriority.ACQUIRE && !leases.isEmpty();
+    }
+
     /** Returns the number of requests in the call: a bulk renewal counts once for each lease. */
     int requests() {
         return Math.max(1, leases.size());

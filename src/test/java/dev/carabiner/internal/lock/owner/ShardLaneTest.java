@@ -104,6 +104,41 @@ final class ShardLaneTest {
         assertThat(cluster.holders()).isEmpty();
     }
 
+    /** Only the first wait is retried, as the probe of its shard. */
+    @Test
+    void waits_thatArriveInAnOutage_keepTheirOrder() {
+        LockTestCluster cluster = LockTestCluster.served("m2");
+        beginOutage(cluster);
+        cluster.acquire("m2", "first", 60_000);
+        cluster.acquire("m2", "second", 60_000);
+
+        cluster.time.passMillis(15_000);
+
+        assertThat(cluster.holders()).containsExactly("first");
+    }
+
+    /** With a lease in the shard, the owner claims it again, and replies {@code moved} to each attempt. */
+    @Test
+    void waits_thatAreMovedAfterAnOutage_keepTheirOrder() {
+        LockTestCluster cluster = LockTestCluster.served("m2");
+        cluster.hold("m1", "holder");
+        beginOutage(cluster);
+        cluster.acquire("m2", "first", 60_000);
+        cluster.acquire("m2", "second", 60_000);
+        cluster.time.passMillis(15_000);
+
+        cluster.now(cluster.release("m1", "holder"));
+
+        assertThat(cluster.holders()).containsExactly("first");
+    }
+
+    /** Keeps the lane busy with a read for 12 s. */
+    private static void beginOutage(LockTestCluster cluster) {
+        cluster.register.reading(Stream.generate(() -> Mishap.SILENT).limit(12).toArray(Mishap[]::new));
+        cluster.call("m1", from -> new LockCommand.Get(from, LockTestCluster.LOCK));
+        cluster.time.passMillis(100);
+    }
+
     @Test
     void batch_appliedButFailed_isAnsweredAsGrantedAndNeverTwice() {
         LockTestCluster cluster = LockTestCluster.served();
