@@ -48,7 +48,7 @@ final class CommitMutants {
                     edit(LANE, READ_IS_OURS, """
                             if (current.bytes().equals(read.result())) {
                                 LockStep late = services.rules().step(current.state(), current.soft(),
-                                        inbox.next(services.limits().batch()), services.now());
+                                        inbox.next(services.batchLimit()), services.now());
                                 services.rules().onVerified(current.soft(), step, services.now().nanos());
                                 step.replies().forEach(addressed -> services.output().reply(addressed.to(), addressed.reply()));
                                 step.pushes().forEach(services.output()::push);

@@ -70,6 +70,11 @@ final class LoadMutants {
                     failing("ShardLaneTest#waits_thatAreMovedAfterAnOutage_keepTheirOrder"),
                     edit("Call", "&& !moving", "")),
             Mutant.of(
+                    "a batch does not grow with distance",
+                    "A far owner keeps up with the renewals of a crowded shard.",
+                    failing("ShardLaneTest#batch_growsWithTheDistanceToTheQuorum_upToABound"),
+                    edit("LaneServices", "Math.min(growth,", "Math.min(1,")),
+            Mutant.of(
                     "releases take no turns",
                     "A flood of releases holds up no other connection.",
                     failing("LockRouterTest#release_behindTheFloodOfAnotherConnection_takesTurnsWithIt"),

@@ -32,6 +32,7 @@ final class LoadCluster {
 
     private final TimedCluster cluster;
     private final Map<String, Host> hostsByAddress = new LinkedHashMap<>();
+    private long ballastBytes;
 
     /** Why a few thousand requests are a crowd. Time-outs are always the real ones. */
     enum Machines {
@@ -77,7 +78,7 @@ final class LoadCluster {
                 scheduler,
                 Duration.ofNanos(machines.commandMicros * scheduler.random().nextLong(750, 1_250)));
         members.drift(0.001);
-        members.registerBytes(() -> machines.scale * cluster.registerBytes());
+        members.registerBytes(() -> ballastBytes + machines.scale * cluster.registerBytes());
         members.network().mesh().useHeartbeats();
         members.network().mesh().killOnlyProcesses();
         moveApart(roundTrip);
@@ -124,6 +125,11 @@ final class LoadCluster {
                 .filter(host -> !host.member().context().isKilled())
                 .sorted(Comparator.comparing(host -> !host.locks().equals(cluster.leader().service)))
                 .toList();
+    }
+
+    /** Lets the table count as this much larger, as if it had idle leases in all shards. */
+    void ballast(long bytes) {
+        ballastBytes = bytes;
     }
 
     boolean isGathered() {

@@ -273,6 +273,10 @@ final class LoadSimulation {
     /** A crowd reads a large lock. Beside it, one client reads it too, and one a small lock. */
     private void polling() {
         startBystander();
+        if (scheduler.chance(0.5)) {
+            // The shards are spread, so the owner of the lock may need two round trips for a commit.
+            cluster.ballast(RingView.LARGE_TABLE_BYTES);
+        }
         int holders = between(600, 700);
         for (int i = 0; i < holders; i++) {
             crowd.hold("catalog", DILIGENT.shared());
@@ -290,6 +294,7 @@ final class LoadSimulation {
         readers.stop();
         await("the reads", readers::isServed);
         otherRequests += readers.requests();
+        cluster.ballast(0);
     }
 
     private void startBystander() {

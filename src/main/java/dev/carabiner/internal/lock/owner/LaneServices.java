@@ -35,6 +35,9 @@ public final class LaneServices {
     /** How many large shards this member takes over at the same time, while another leaves. */
     private static final int HANDOVER_LIMIT = 3;
 
+    /** For each such time that a commit travels, a batch may grow by its usual size. */
+    private static final Duration COMMIT_STEP = Duration.ofMillis(100);
+
     private final String memberId;
     private final String commitPrefix;
     private final Ticker ticker;
@@ -182,8 +185,13 @@ public final class LaneServices {
         return rules;
     }
 
-    LockLimits limits() {
-        return limits;
+    /**
+     * Returns how many commands a batch may take. A shard serves one batch for each commit, so with
+     * a fixed limit a far owner could not keep up with the renewals of a crowded shard.
+     */
+    int batchLimit() {
+        long growth = 1 + distances.get().commit().toNanos() / COMMIT_STEP.toNanos();
+        return limits.batch() * (int) Math.min(growth, LockLimits.WINDOW_GROWTH_LIMIT);
     }
 
     Watermarks watermarks() {

@@ -10,7 +10,7 @@ import java.time.Duration;
  * @param waitersPerShard how many requests may wait in the whole shard; the owner keeps
  *     them in memory
  * @param leasesPerShard how many leases one register may hold
- * @param batch how many commands one commit may carry
+ * @param batch how many commands one commit may carry while the quorum is near
  * @param bulk how many waits or tombstones one message between members may carry; more would block
  *     the event loops of both
  * @param tombstoneBytes how much memory a member spends on tombstones, over all its shards. Beyond
@@ -48,7 +48,7 @@ public record LockLimits(
      */
     public static final Duration MINIMUM_HOLD_TERM_LIMIT = Duration.ofSeconds(30);
 
-    /** The most by which distance multiplies the {@link #window}. */
+    /** The most by which distance multiplies the {@link #window} and the {@link #batch}. */
     public static final int WINDOW_GROWTH_LIMIT = 4;
 
     /** The most bytes of leases in a shard. Some commits write the whole shard. */

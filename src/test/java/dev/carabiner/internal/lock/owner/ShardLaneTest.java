@@ -192,6 +192,25 @@ final class ShardLaneTest {
         assertThat(cluster.register.history()).hasSize(before + commits);
     }
 
+    /** Acquires get half of a batch that cannot take them all. */
+    @ParameterizedTest
+    @CsvSource({"0, 4", "240, 12", "5000, 16"})
+    void batch_growsWithTheDistanceToTheQuorum_upToABound(int commitMillis, int granted) {
+        LockTestCluster cluster = new LockTestCluster();
+        cluster.add("m1", new LockLimits(100, 100, 100, 8, 100), Duration.ZERO);
+        cluster.ring(1, List.of("m1"), List.of());
+        cluster.time.passMillis(1_000);
+        cluster.distances = new Distances(Map.of(), Duration.ofMillis(commitMillis), Map.of());
+        cluster.register.delay(Duration.ofMillis(100));
+
+        for (int i = 0; i < 50; i++) {
+            var _ = share(cluster, "reader" + i);
+        }
+        cluster.time.passMillis(150);
+
+        assertThat(cluster.holders()).hasSize(granted);
+    }
+
     private static Future<Grant> share(LockTestCluster cluster, String id) {
         return cluster.member("m1").coordinator().acquire(LockTestCluster.shared(id), 0, "connection");
     }

@@ -66,6 +66,8 @@ public final class LockTestCluster {
 
     public long historyBytes;
 
+    public Distances distances = Distances.NONE;
+
     /** The number of shards of members that are added from now on. {@link #register} belongs to the first. */
     public int shards = 1;
 
@@ -98,7 +100,7 @@ public final class LockTestCluster {
         LockSettings settings =
                 new LockSettings(shards, true, durable, grace, DEFAULT_TTL, limits, 1_000, waitBytes, historyBytes);
         ScriptedBus bus = new ScriptedBus((to, bytes) -> deliver(to, MemberMessageCodec.decode(bytes)));
-        LockPorts ports = new LockPorts(id, time, time, bus, this::registerOf, () -> Distances.NONE, observer);
+        LockPorts ports = new LockPorts(id, time, time, bus, this::registerOf, () -> distances, observer);
         LockMember member = new LockMember(ports, ring, settings);
         members.put(id, member);
         rings.put(id, ring);
