@@ -8,7 +8,6 @@ import java.time.Duration;
  *
  * @param shards how many registers the lock table is divided into; the same on all members
  * @param replicated whether the cluster has more than one voter
- * @param durable whether the member has a data directory, so that each commit waits for a sync
  * @param coldStartGrace the grace period of a newly created register
  * @param defaultTtl the time to live of a lease whose caller names none
  * @param waitersPerMember how many waits one member keeps for its callers
@@ -18,7 +17,6 @@ import java.time.Duration;
 public record LockSettings(
         int shards,
         boolean replicated,
-        boolean durable,
         Duration coldStartGrace,
         Duration defaultTtl,
         LockLimits limits,

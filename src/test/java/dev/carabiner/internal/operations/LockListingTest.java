@@ -60,7 +60,7 @@ final class LockListingTest {
             registers.add(new ScriptedRegister(time));
         }
         LockSettings settings = new LockSettings(
-                SHARDS, true, false, Duration.ZERO, Duration.ZERO, LockLimits.DEFAULT, 1_000, Long.MAX_VALUE, 0);
+                SHARDS, true, Duration.ZERO, Duration.ZERO, LockLimits.DEFAULT, 1_000, Long.MAX_VALUE, 0);
         return new LockMember(
                 new LockPorts(
                         "m1",

@@ -188,7 +188,6 @@ final class SimulationCluster {
         LockSettings settings = new LockSettings(
                 SHARDS,
                 profile.plan().seats() > 1,
-                directories.isPresent(),
                 // Where only an operator starts a grace, its length must come from the default ttl.
                 profile.has(Fault.LOST_MAJORITY) ? Duration.ofSeconds(2) : profile.coldStartGrace(),
                 profile.coldStartGrace(),

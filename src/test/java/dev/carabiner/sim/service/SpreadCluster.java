@@ -39,7 +39,7 @@ final class SpreadCluster {
 
     private static final int SHARDS = 2;
     private static final LockSettings SETTINGS = new LockSettings(
-            SHARDS, true, false, Duration.ofSeconds(1), Duration.ZERO, LockLimits.DEFAULT, 100_000, Long.MAX_VALUE, 0);
+            SHARDS, true, Duration.ofSeconds(1), Duration.ZERO, LockLimits.DEFAULT, 100_000, Long.MAX_VALUE, 0);
     private static final LockBounds BOUNDS = new LockBounds(TTL, TTL, TTL, TTL);
 
     final SimMembers members;

@@ -62,7 +62,7 @@ final class TimedCluster {
         this.members = new SimMembers(seed);
         this.scheduler = members.scheduler();
         this.settings = new LockSettings(
-                shards, true, true, Duration.ofSeconds(1), Duration.ZERO, limits, 100_000, Long.MAX_VALUE, 0);
+                shards, true, Duration.ofSeconds(1), Duration.ZERO, limits, 100_000, Long.MAX_VALUE, 0);
         this.bus = SimBus.onConnections(members.network());
         bus.tap((from, to, message) -> {
             scheduler.detail(() -> from + " -> " + to + " " + MemberMessageCodec.decode(message));

@@ -33,7 +33,6 @@ final class GroupCommit {
 
     private static final Logger LOG = System.getLogger(GroupCommit.class.getName());
 
-    private final boolean enabled;
     private final Timers timers;
     private final Ticker ticker;
     private final BooleanSupplier isFar;
@@ -69,10 +68,8 @@ final class GroupCommit {
         }
     }
 
-    /** @param enabled false lets each lane begin at once */
-    GroupCommit(boolean enabled, Timers timers, Ticker ticker, BooleanSupplier isFar) {
+    GroupCommit(Timers timers, Ticker ticker, BooleanSupplier isFar) {
         this.isFar = isFar;
-        this.enabled = enabled;
         this.timers = timers;
         this.ticker = ticker;
         this.last = new Round(ticker.nanoTime(), 0);
@@ -86,7 +83,7 @@ final class GroupCommit {
      * @param size how many commands its batch would have
      */
     boolean mayFormBatch(Runnable lane, int size) {
-        if (!enabled || beginning) {
+        if (beginning) {
             return true;
         }
         Integer before = lanes.put(lane, size);

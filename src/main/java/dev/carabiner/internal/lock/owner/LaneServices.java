@@ -89,8 +89,7 @@ public final class LaneServices {
         this.coldStartGrace = settings.coldStartGrace();
         this.anewGrace = settings.anewGrace();
         this.deadlines = new Deadlines(timers);
-        this.groupCommit = new GroupCommit(
-                settings.durable(), timers, ticker, () -> distances.get().isQuorumFar());
+        this.groupCommit = new GroupCommit(timers, ticker, () -> distances.get().isQuorumFar());
         this.inboxes = new InboxMemory(settings.waitBytes());
         this.moves = Pacer.perIteration(timers, () -> MOVE_LIMIT);
     }

@@ -54,7 +54,7 @@ final class LockRouterTest {
                     () -> distances,
                     LockObserver.NONE),
             ring,
-            new LockSettings(2, true, false, Duration.ZERO, Duration.ZERO, LockLimits.DEFAULT, 1, 1, 0),
+            new LockSettings(2, true, Duration.ZERO, Duration.ZERO, LockLimits.DEFAULT, 1, 1, 0),
             this::sent,
             () -> 0);
 

@@ -41,15 +41,7 @@ public final class RouterQueue {
                         LockObserver.NONE),
                 ring,
                 new LockSettings(
-                        1,
-                        true,
-                        false,
-                        Duration.ZERO,
-                        Duration.ZERO,
-                        TestLimits.withWindow(LockLimits.DEFAULT, 1),
-                        1,
-                        1,
-                        0),
+                        1, true, Duration.ZERO, Duration.ZERO, TestLimits.withWindow(LockLimits.DEFAULT, 1), 1, 1, 0),
                 (to, message) -> ((MemberMessage.Commands) message).items().forEach(item -> sent.add(item.command())),
                 () -> 0);
         Stream.concat(LeaseOp.fillers(LeaseOp.ACQUIRE, LockRouter.WINDOW_FACTOR).stream(), arrivals.stream())

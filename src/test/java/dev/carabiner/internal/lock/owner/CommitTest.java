@@ -40,7 +40,7 @@ final class CommitTest {
             new LockPorts(
                     "m1", time, time, new ScriptedBus(), shard -> register, () -> Distances.NONE, LockObserver.NONE),
             new ManualRing(),
-            new LockSettings(1, true, false, Duration.ZERO, Duration.ZERO, LockLimits.DEFAULT, 10, Long.MAX_VALUE, 0),
+            new LockSettings(1, true, Duration.ZERO, Duration.ZERO, LockLimits.DEFAULT, 10, Long.MAX_VALUE, 0),
             new Watermarks(LockLimits.DEFAULT),
             new Silence(),
             new RequestLogContext("m1"));

@@ -17,7 +17,7 @@ final class GroupCommitTest {
     private final ManualTime time = new ManualTime();
     private final long startNanos = time.nanoTime();
     private final List<String> batches = new ArrayList<>();
-    private GroupCommit group = new GroupCommit(true, time, time, () -> false);
+    private final GroupCommit group = new GroupCommit(time, time, () -> false);
 
     /** Acts as a {@link ShardLane} does, with commits that take a fixed time. */
     private final class Lane implements Runnable {
@@ -58,15 +58,6 @@ final class GroupCommitTest {
 
     private final Lane a = new Lane("a", 4);
     private final Lane b = new Lane("b", 4);
-
-    @Test
-    void withoutADirectory_eachLaneBeginsAtOnce() {
-        group = new GroupCommit(false, time, time, () -> false);
-        a.offer(8);
-        time.passMillis(1);
-        b.offer(1);
-        assertThat(batches).containsExactly("a8 at 0", "b1 at 1");
-    }
 
     @Test
     void oneCaller_neverWaits() {

@@ -41,6 +41,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests one shard's lane at its owner: when it answers, and what is lost with the shard. */
 final class ShardLaneTest {
@@ -166,13 +167,9 @@ final class ShardLaneTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"false, writes, 2", "false, reads, 2", "true, writes, 1", "true, reads, 1"})
-    void batch_rightAfterALargeOne_waitsForMoreCommandsOnlyWithADirectory(boolean durable, String large, int commits) {
-        LockTestCluster cluster = new LockTestCluster();
-        cluster.durable = durable;
-        cluster.add("m1", LockLimits.DEFAULT, Duration.ZERO);
-        cluster.ring(1, List.of("m1"), List.of());
-        cluster.time.passMillis(1_000);
+    @ValueSource(strings = {"writes", "reads"})
+    void batch_rightAfterALargeOne_waitsForMoreCommands(String large) {
+        LockTestCluster cluster = LockTestCluster.served();
         for (int i = 0; i < 8; i++) {
             var _ = large.equals("writes")
                     ? share(cluster, "large" + i)
@@ -189,7 +186,7 @@ final class ShardLaneTest {
         cluster.time.passMillis(3);
 
         assertThat(List.of(during, after)).allMatch(Future::succeeded);
-        assertThat(cluster.register.history()).hasSize(before + commits);
+        assertThat(cluster.register.history()).hasSize(before + 1);
     }
 
     /** Acquires get half of a batch that cannot take them all. */
@@ -875,7 +872,7 @@ final class ShardLaneTest {
                         () -> Distances.NONE,
                         LockObserver.NONE),
                 ring,
-                new LockSettings(8, true, false, Duration.ZERO, Duration.ZERO, LockLimits.DEFAULT, 1, 1, 0));
+                new LockSettings(8, true, Duration.ZERO, Duration.ZERO, LockLimits.DEFAULT, 1, 1, 0));
         successor.start();
 
         ring.show(ManualRing.viewBesideALeave(2, "m2", staying, leaving));

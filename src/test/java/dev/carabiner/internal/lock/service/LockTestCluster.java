@@ -61,9 +61,6 @@ public final class LockTestCluster {
     /** The memory for waits of members that are added from now on. */
     long waitBytes = Long.MAX_VALUE;
 
-    /** Whether members that are added from now on commit as if they had a data directory. */
-    public boolean durable;
-
     public long historyBytes;
 
     public Distances distances = Distances.NONE;
@@ -98,7 +95,7 @@ public final class LockTestCluster {
     public void add(String id, LockLimits limits, Duration grace) {
         ManualRing ring = new ManualRing();
         LockSettings settings =
-                new LockSettings(shards, true, durable, grace, DEFAULT_TTL, limits, 1_000, waitBytes, historyBytes);
+                new LockSettings(shards, true, grace, DEFAULT_TTL, limits, 1_000, waitBytes, historyBytes);
         ScriptedBus bus = new ScriptedBus((to, bytes) -> deliver(to, MemberMessageCodec.decode(bytes)));
         LockPorts ports = new LockPorts(id, time, time, bus, this::registerOf, () -> distances, observer);
         LockMember member = new LockMember(ports, ring, settings);
