@@ -5,9 +5,8 @@ import java.util.stream.Stream;
 
 /**
  * A production holder passes on exactly the minimum hold that is left, however the lease comes to be
- * released, and none for what its caller never got. Where members refuse it, or work outlasts a
- * close, the holder renews the lease for the remainder. Other checks show that the service carries
- * these calls out.
+ * released, and none for what its caller never got. Where work outlasts a close, the holder renews
+ * the lease for the remainder. Other checks show that the service carries these calls out.
  */
 public final class HeldAtLeastCheck implements LockCheck {
     private static final long ROUNDING_NANOS = 2_000_000;
@@ -46,48 +45,23 @@ public final class HeldAtLeastCheck implements LockCheck {
         if (release.millis * 1_000_000 > mostLeftNanos(history, work.get(), release.sentNanos)) {
             return Optional.of("keeps the lock for too long");
         }
-        return isTooOld(release) && !lastsWithoutIt(history, work.get(), release)
-                ? Optional.of("is refused, and no renewal takes its place")
-                : Optional.empty();
-    }
-
-    private static boolean lastsWithoutIt(LockHistory history, Work work, Call refused) {
-        long heard = refused.receivedNanos.orElseThrow();
-        long due = work.demand.life().reacted(heard);
-        long termEnd = work.termEndNanos(refused.sentNanos, 1 / (1 - history.drift() / 2));
-        return due >= history.now()
-                || leastLeftNanos(history, work, termEnd) <= 0
-                || work.demand
-                        .calls(work.key(), Call.Kind.RENEW)
-                        .anyMatch(call -> call.sentNanos >= heard
-                                && call.sentNanos <= due
-                                && call.millis > 0
-                                && call.millis * 1_000_000 >= leastLeftNanos(history, work, call.sentNanos));
+        return Optional.empty();
     }
 
     private static Optional<String> renewed(LockHistory history, Demand demand, Call renewal) {
-        boolean follows = demand.calls(renewal.key, Call.Kind.RELEASE)
-                .anyMatch(call -> isTooOld(call)
-                        && call.receivedNanos.orElseThrow() <= renewal.sentNanos
-                        && renewal.sentNanos <= demand.life().reacted(call.receivedNanos.orElseThrow()));
         boolean abandons = workUnder(demand, renewal)
                 .filter(work -> work.endedNanos >= renewal.sentNanos
                         && work.toldNanos >= renewal.sentNanos
                         && work.toldNanos <= demand.life().reacted(renewal.sentNanos))
                 .isPresent();
-        if (!follows && !abandons) {
-            return Optional.of("follows no refusal of a minimum hold, and leaves no running work");
+        if (!abandons) {
+            return Optional.of("leaves no running work");
         }
         return workUnder(demand, renewal)
                 .filter(work -> renewal.millis != work.request().ttlMillis()
                         && (renewal.millis < work.request().ttlMillis()
                                 || renewal.millis * 1_000_000 > mostLeftNanos(history, work, renewal.sentNanos)))
                 .map(work -> "asks for neither the remainder nor its time to live, whichever is longer");
-    }
-
-    private static boolean isTooOld(Call call) {
-        return call.receivedNanos.isPresent()
-                && call.outcome.filter(Outcome::saysTooOld).isPresent();
     }
 
     private static Optional<Work> workUnder(Demand demand, Call call) {

@@ -48,11 +48,6 @@ public record Outcome(String code, String message, long token, long ttlMillis, l
         return message.contains("has ended");
     }
 
-    /** Whether the member is too old for a minimum hold. */
-    boolean saysTooOld() {
-        return message.contains("unknown field");
-    }
-
     @Override
     public String toString() {
         return code

@@ -32,7 +32,6 @@ public final class Situations {
         KEPT_BEYOND_ITS_HOLDER,
         KEPT_BY_A_CLOSE,
         KEPT_BY_AN_UNDEPLOYMENT,
-        RENEWED_IN_PLACE_OF_KEPT,
         DOWNGRADE_OF_A_HOLDER,
         DOWNGRADE_LETS_READERS_IN,
         RENEWED_BEYOND_A_CHECKPOINT,
@@ -141,9 +140,6 @@ public final class Situations {
         count(
                 Situation.KEPT_BY_AN_UNDEPLOYMENT,
                 revoked && demand.origin.goneNanos <= work.toldNanos && work.toldNanos < demand.life().closingNanos);
-        count(
-                Situation.RENEWED_IN_PLACE_OF_KEPT,
-                demand.calls(work.key(), Call.Kind.RENEW).anyMatch(call -> call.millis > 0 && call.heard(Outcome.OK)));
         count(
                 Situation.DOWNGRADE_OF_A_HOLDER,
                 demand.calls(work.key(), Call.Kind.DOWNGRADE).anyMatch(call -> call.heard(Outcome.OK)));

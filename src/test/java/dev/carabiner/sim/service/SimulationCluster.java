@@ -201,9 +201,6 @@ final class SimulationCluster {
         watchForTheGone(member);
         context.enter(locks::start);
         SimulationNode node = new SimulationNode(member, locks, history, profile);
-        if (scheduler().seed() % 18 == 0) {
-            node.refuseMinimumHolds();
-        }
         running.add(node);
         started.add(node);
         member.joined().onSuccess(joined -> context.run(() -> applications.joined(node)));

@@ -217,7 +217,7 @@ final class SimulationLink implements LockLink {
             Call call, long waitMillis, Function<LockLink, Future<T>> operation, Function<T, Outcome> outcome) {
         return route.send(call, waitMillis, (node, link) -> {
                     call.arrivedNanos = history.now();
-                    Future<T> answer = node.ifKnown(call, () -> operation.apply(link));
+                    Future<T> answer = operation.apply(link);
                     var _ = node.track(call, waitMillis, answer.map(outcome));
                     return answer;
                 })

@@ -1,6 +1,5 @@
 package dev.carabiner.sim.service;
 
-import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.lock.service.LockMember;
@@ -33,7 +32,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * One life of a member as its gateways see it, with a check of the time limits that they promise
@@ -53,7 +51,6 @@ final class SimulationNode {
     private final List<Pending> pending = new ArrayList<>();
     private final Map<Future<Grant>, LeaseKey> acquires = new LinkedHashMap<>();
     private final Map<SessionLeases, List<Call>> renewals = new HashMap<>();
-    private boolean knowsMinimumHolds = true;
     private boolean retired;
     private long resumedNanos = Long.MIN_VALUE;
     private Optional<String> overdue = Optional.empty();
@@ -171,36 +168,13 @@ final class SimulationNode {
         return track(
                 call,
                 0,
-                ifKnown(
-                                call,
-                                () -> socket.release(
-                                        new ReleaseArgs(args(call), Duration.ofMillis(call.millis)), Principal.ANYBODY))
+                socket.release(new ReleaseArgs(args(call), Duration.ofMillis(call.millis)), Principal.ANYBODY)
                         .map(released -> Outcome.ok(released.token())));
     }
 
     Future<Outcome> downgrade(Call call) {
         return track(
-                call,
-                0,
-                ifKnown(call, () -> operations.downgrade(args(call), Principal.ANYBODY))
-                        .map(shared -> Outcome.ok(shared.token())));
-    }
-
-    /** Answers as the gateway of a member of format 3 does, for which clients have a fallback. */
-    void refuseMinimumHolds() {
-        knowsMinimumHolds = false;
-    }
-
-    /** Serves a call as a gateway does. */
-    <T> Future<T> ifKnown(Call call, Supplier<Future<T>> operation) {
-        if (!knowsMinimumHolds && call.kind == Call.Kind.RELEASE && call.millis > 0) {
-            return Future.failedFuture(new OperationFailure(ErrorCode.BAD_REQUEST, "after: unknown field"));
-        }
-        try {
-            return operation.get();
-        } catch (OperationFailure refused) {
-            return Future.failedFuture(refused);
-        }
+                call, 0, operations.downgrade(args(call), Principal.ANYBODY).map(shared -> Outcome.ok(shared.token())));
     }
 
     Future<Outcome> cancel(SessionLeases socket, Call call) {
