@@ -56,10 +56,6 @@ final class ConsensusMutants {
                     failing("ReplicationTest#follower_thatFallsSilent_delaysOneCommitOnly"),
                     edit("Replication", "follower.held && !catchingUp", "false")),
             Mutant.of(
-                    "a follower that missed its leader once elects no other",
-                    "After two time-outs, MicroRaft is taken to the next term.",
-                    edit(SEAT, "if (timing.isLeaderSilent() && node", "if (false && node")),
-            Mutant.of(
                     "a leader counts as known after its connection has closed",
                     "Nothing is sent to a leader that is gone, for no answer would come.",
                     failing("SeatTest#leader_whoseConnectionHasClosed_isNamedOnlyOnceItIsHeardAgain"),

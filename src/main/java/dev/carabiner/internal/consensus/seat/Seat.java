@@ -32,18 +32,9 @@ import java.util.stream.Stream;
  * The Raft node of this member in one generation: a wrapper around one MicroRaft node. Used on the
  * coordination context. The package documentation traces a commit and an election.
  *
- * <p>It works around two faults of MicroRaft 0.9. A comment with its bold name marks each
- * workaround:
- *
- * <ul>
- *   <li><b>silence</b>: a follower that timed out once, and then received from its leader again,
- *       never starts another election.
- *   <li><b>term of a refusal</b>: a node ignores the higher term in a refused pre-vote, so two of
- *       three voters can wait for each other for ever.
- * </ul>
- *
- * <p>For both, the seat hands MicroRaft a vote request that no voter can grant. MicroRaft
- * adopts its term, and drops its unfinished pre-vote. A higher term also deposes a working leader,
+ * <p>It works around a fault of MicroRaft 0.9: a node ignores the higher term in a refused pre-vote,
+ * so two of three voters can wait for each other for ever. The seat then hands MicroRaft a vote request
+ * that no voter can grant, and MicroRaft adopts its term. A higher term also deposes a working leader,
  * so the seat does this only if a majority of the voters reports no leader.
  *
  * <p>{@link ElectionTiming} says when the seat stands for election. A preferred leader stands at
@@ -248,7 +239,7 @@ public final class Seat {
             return;
         }
         if (message instanceof PreVoteResponse refusal && !refusal.isGranted() && refusal.getTerm() > term + 1) {
-            forceTermIfLeaderless(refusal.getTerm()); // term of a refusal
+            forceTermIfLeaderless(refusal.getTerm());
             return;
         }
         if (message instanceof AppendEntriesRequest append) {
@@ -284,7 +275,6 @@ public final class Seat {
     /** Records that another voter has received nothing from a leader for an election timeout. */
     public void onNoLeaderReport(String from) {
         timing.onNoLeaderReport(from);
-        forgetSilentLeader();
     }
 
     /**
@@ -336,13 +326,6 @@ public final class Seat {
 
     private void reportNoLeader() {
         others().map(Voter::id).filter(id -> !Generation.isVacant(id)).forEach(listener::reportNoLeader);
-        forgetSilentLeader();
-    }
-
-    private void forgetSilentLeader() {
-        if (timing.isLeaderSilent() && node.getTerm().getLeaderEndpoint() != null) {
-            forceTermIfLeaderless(node.getTerm().getTerm() + 1); // silence
-        }
     }
 
     /** Forces a later term, if a majority that includes this seat reports no leader. */
@@ -388,7 +371,7 @@ public final class Seat {
 
     /** Returns the leader of the generation, as far as this seat knows; empty if there is none. */
     public Optional<String> leader() {
-        // MicroRaft forgets a leader late, or not at all.
+        // MicroRaft forgets a leader late.
         if (!isLeader() && timing.isLeaderSilent()) {
             return Optional.empty();
         }

@@ -52,8 +52,7 @@
  * <p>In these points it differs:
  *
  * <ul>
- *   <li>An unfinished pre-vote blocks later ones. A node ignores the term in a refused
- *       pre-vote. {@link Seat} works around both faults.
+ *   <li>A node ignores the term in a refused pre-vote. {@link Seat} works around that.
  *   <li>A follower ignores the entries of an append that begins below its commit index, and
  *       acknowledges that index. The leader then sends the rest again.
  *   <li>It checks the sender of responses, but not of requests. {@link Seat} checks both.

@@ -314,6 +314,20 @@ class SeatTest {
     }
 
     @Test
+    void election_beginsWhenTheLeaderFallsSilent_evenIfTheSeatHasMissedItBefore() {
+        seat.start("");
+        seat.receive("b", append(1, 0, 0, 1, 0));
+        time.pass(Duration.ofSeconds(1));
+        seat.receive("b", append(1, 1, 1, 0, 1));
+        time.pass(Duration.ofSeconds(2));
+        sent.clear();
+
+        time.pass(Duration.ofSeconds(2));
+
+        assertThat(sent).hasAtLeastOneElementOfType(PreVoteRequest.class);
+    }
+
+    @Test
     void refusal_ofAHigherTerm_isLearntOnlyIfAMajorityHearsNoLeader() {
         seat.start("");
         RaftMessage refusal = RaftMessages.preVoted("0/g/1", new Voter("b"), 7, false);
