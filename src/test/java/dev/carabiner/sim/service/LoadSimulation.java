@@ -43,6 +43,9 @@ final class LoadSimulation {
     /** The copies of a large wait, which is reclaimed outside the windows: from the old owner, and twice from a new one. */
     private static final long WAIT_BYTES_LIMIT = 2 << 10;
 
+    /** The size of a holder in a document, times the four large reads that a member has in flight beside its windows. */
+    private static final long READ_BYTES_LIMIT = 4 * 64;
+
     private static final double COMMANDS_A_REQUEST_LIMIT = 2;
 
     /** What the crowd does. */
@@ -99,7 +102,9 @@ final class LoadSimulation {
     private boolean bystanderWorks;
     private long mostQueuedBytes;
     private int mostQueuedWaits;
+    private int polledHolders;
     private int otherRequests;
+    private long probes;
 
     LoadSimulation(long seed, Scenario scenario) {
         this.scenario = scenario;
@@ -261,6 +266,7 @@ final class LoadSimulation {
             crowd.cycle(i % 50 == 0 ? prefix : prefix + i, large);
         }
         pass(outage);
+        probes = outage.toSeconds() * scenario.machines().shards; // One a second for each shard, whatever the crowd.
     }
 
     /** The first two members to meet after an outage take the third for dead, and drop its waits or its shards. */
@@ -278,6 +284,7 @@ final class LoadSimulation {
             cluster.ballast(RingView.LARGE_TABLE_BYTES);
         }
         int holders = between(600, 700);
+        polledHolders = holders;
         for (int i = 0; i < holders; i++) {
             crowd.hold("catalog", DILIGENT.shared());
         }
@@ -346,13 +353,14 @@ final class LoadSimulation {
     }
 
     private Summary judge() {
-        double commands =
-                (double) cluster.traffic.commands() / (crowd.requests() + bystander.requests() + otherRequests);
+        double commands = (double) (cluster.traffic.commands() - probes)
+                / (crowd.requests() + bystander.requests() + otherRequests);
         check(
                 "QueuedBytes",
                 mostQueuedBytes,
                 (scenario.far() ? LockLimits.WINDOW_GROWTH_LIMIT : 1) * WINDOW_BYTES_LIMIT / scenario.machines().scale
-                        + mostQueuedWaits * WAIT_BYTES_LIMIT);
+                        + mostQueuedWaits * WAIT_BYTES_LIMIT
+                        + polledHolders * READ_BYTES_LIMIT);
         check("CommandsARequest", commands, COMMANDS_A_REQUEST_LIMIT);
         // A change of owner adds its round trips.
         Duration timeout = BYSTANDER_TIMEOUT.plus(FAR.multipliedBy(scenario.far() ? 15 : 0));
