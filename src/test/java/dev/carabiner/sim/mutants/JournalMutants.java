@@ -83,6 +83,7 @@ final class JournalMutants {
             Mutant.of(
                     "a start speaks before it has rewritten its journal",
                     "It may have read the cache.",
+                    failing(CONTENT_TEST + "open_completesOnlyWhenTheNewFileIsSynced"),
                     edit(
                             STORAGE,
                             "storage.afterSyncExcept(0, () -> storage.opened.tryComplete(storage));",
@@ -142,6 +143,7 @@ final class JournalMutants {
             Mutant.of(
                     "a leader believes a follower that has forgotten entries",
                     "That follower would never catch up.",
+                    failing("SeatTest#leader_whoseFollowerLacksAnEntryThatItAcknowledged_stepsDown"),
                     edit(SEAT, "refusal.getTerm() == term &&", "false &&")),
             Mutant.of(
                     "a restart raises no token floor",

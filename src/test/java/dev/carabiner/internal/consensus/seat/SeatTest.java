@@ -268,6 +268,25 @@ class SeatTest {
     }
 
     @Test
+    void leader_whoseFollowerLacksAnEntryThatItAcknowledged_stepsDown() {
+        seat.start("a");
+        seat.receive("b", voted("b", 1));
+        followersHave(1);
+
+        seat.receive(
+                "b",
+                RaftMessages.MODEL
+                        .createAppendEntriesFailureResponseBuilder()
+                        .setGroupId("0/g/1")
+                        .setSender(new Voter("b"))
+                        .setTerm(1)
+                        .setExpectedNextIndex(2)
+                        .build());
+
+        assertThat(seat.isLeader()).isFalse();
+    }
+
+    @Test
     void commit_isToldWithTheNextHeartbeat_andNotByAMessageOfItsOwn() {
         seat.start("a");
         seat.receive("b", voted("b", 1));

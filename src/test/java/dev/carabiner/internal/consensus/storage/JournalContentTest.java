@@ -53,6 +53,14 @@ class JournalContentTest {
     }
 
     @Test
+    void open_completesOnlyWhenTheNewFileIsSynced() {
+        var _ = open(JournalContent.none(), LogLimits.DEFAULT);
+
+        assertThat(disk.readSynced(JournalFile.NAME).map(JournalContent::read).flatMap(JournalContent::head))
+                .contains(HEAD);
+    }
+
+    @Test
     void seat_ofSeveralMegabytes_comesBackFromItsLog_andFromTheNextCheckpoint() {
         Registers registers = new Registers();
         var _ = registers.apply(new Version(4, 1), write(2_500_000));
