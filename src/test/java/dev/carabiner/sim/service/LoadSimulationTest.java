@@ -23,7 +23,7 @@ class LoadSimulationTest {
 
     @Test
     void burst_whoseStarvedLeaderIsPaused_costsNoLease() {
-        check(80, new Scenario(Load.BURST, LoadFault.Kind.PAUSE, Machines.STARVED, false, false));
+        check(45, new Scenario(Load.BURST, LoadFault.Kind.PAUSE, Machines.STARVED, false, false));
     }
 
     @Test
