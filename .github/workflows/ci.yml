@@ -55,6 +55,7 @@ jobs:
             target/surefire-reports
             target/failsafe-reports
             target/quick/surefire-reports
+            target/bench/*-reports
             target/unusual-folder/*/target/*-reports
             target/test-run
             target/live-it*
