@@ -35,7 +35,11 @@ public final class OrderlyStop {
         this.exitStatus = exitStatus;
     }
 
-    /** @param exitStatus called when closing is complete */
+    /**
+     * Makes a signal start the closing.
+     *
+     * @param exitStatus called when closing is complete
+     */
     public static OrderlyStop arm(Terminal terminal, Supplier<Future<Void>> closing, IntSupplier exitStatus) {
         OrderlyStop stop = new OrderlyStop(terminal, closing, exitStatus);
         Runtime.getRuntime().addShutdownHook(stop.hook);

@@ -61,7 +61,6 @@ final class Replication {
     private static final int LAST_APPENDS_LIMIT = 8;
 
     private final Generation generation;
-
     private final SeatLog log;
     private final Timers timers;
     private final Ticker ticker;
@@ -129,7 +128,6 @@ final class Replication {
             BiConsumer<String, RaftMessage> send) {
         this.toQuorum = toQuorum;
         this.generation = generation;
-
         this.log = log;
         this.timers = environment.timers();
         this.ticker = environment.ticker();
@@ -182,7 +180,6 @@ final class Replication {
         long index = log.lastIndex() + 1;
         if (operation.isInternal()) {
             followers.values().forEach(follower -> follower.urgentIndex = index);
-
         } else {
             awaitedIndex = index;
         }

@@ -58,7 +58,6 @@ public final class Seat {
     private final SeatExecutor executor;
     private final Timers timers;
     private final boolean parked;
-
     private final SeatListener listener;
     private final RaftNode node;
     private final RegisterStateMachine stateMachine;
@@ -85,7 +84,6 @@ public final class Seat {
     public Seat(SeatState state, String self, ConsensusEnvironment environment, boolean parked, SeatListener listener) {
         LogLimits logLimits = environment.logLimits();
         this.generation = state.generation();
-
         this.self = new Voter(self);
         this.parked = parked;
         this.listener = listener;
