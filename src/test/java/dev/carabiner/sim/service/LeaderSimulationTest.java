@@ -52,6 +52,7 @@ class LeaderSimulationTest {
     void starvedLeader_besideAVoterThatStops_stays(long seed) {
         TimedCluster cluster = started(seed);
         cluster.members.prepareToLeave(cluster.followers().get(0).member);
+        cluster.pass(ofSeconds(2)); // The leader learns of it from the reply to its next probe.
 
         starveWhile(cluster, cluster.leader(), () -> true);
         cluster.pass(ofSeconds(10));
