@@ -185,19 +185,6 @@ public final class ChildProcess implements AutoCloseable {
         throw late.apply("no such line within " + bound + "; out: " + out() + "; err: " + err());
     }
 
-    /** Waits until the process has started so many others, and returns them. */
-    public List<ProcessHandle> awaitChildren(int count, Duration bound) throws InterruptedException {
-        long deadline = System.nanoTime() + bound.toNanos();
-        while (process.isAlive() && System.nanoTime() - deadline < 0) {
-            List<ProcessHandle> children = process.children().toList();
-            if (children.size() >= count) {
-                return children;
-            }
-            Thread.sleep(50); // No event tells when another process starts one.
-        }
-        throw new AssertionError("not " + count + " children within " + bound + "; err: " + err());
-    }
-
     public Process process() {
         return process;
     }

@@ -150,9 +150,9 @@ final class ClusterCommand implements Callable<Integer> {
         return names(raft, "voters").contains(member) ? "votes" : "does not vote";
     }
 
-    /** Says nothing if the member knows no voters yet, or is of a release without data directories. */
+    /** Says nothing if the member knows no voters yet. */
     static List<String> directories(JsonObject raft) {
-        if (!raft.containsKey("durable") || !raft.containsKey("group")) {
+        if (!raft.containsKey("group")) {
             return List.of();
         }
         List<String> voters = names(raft, "voters");

@@ -39,11 +39,10 @@ class ClusterCommandTest {
         assertThat(lines.get(1)).startsWith("leases survive a restart of all members: " + survives);
     }
 
-    @ParameterizedTest
-    @CsvSource({"durable", "group"})
-    void directories_withoutAField_areNotGuessed(String field) {
+    @Test
+    void directories_withoutAGroup_areNotGuessed() {
         JsonObject raft = raft("whole", 3, "a b c", "");
-        raft.remove(field);
+        raft.remove("group");
 
         assertThat(ClusterCommand.directories(raft)).isEmpty();
     }

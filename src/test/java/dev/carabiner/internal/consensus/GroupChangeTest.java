@@ -89,7 +89,6 @@ class GroupChangeTest {
 
         cluster.end("a");
         cluster.kill("b");
-
         cluster.pass(LONG);
 
         assertThat(cluster.member("c").beginAnew(cluster.voter("c")).orElseThrow())

@@ -66,7 +66,6 @@ final class FormingSimulation {
 
     private final SimScheduler scheduler;
     private final FormingHosts hosts;
-
     private final List<String> violations = new ArrayList<>();
 
     FormingSimulation(long seed) {

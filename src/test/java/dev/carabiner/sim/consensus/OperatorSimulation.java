@@ -70,7 +70,6 @@ final class OperatorSimulation {
     }
 
     Outcome run() {
-
         history.keepTheFirst();
         history.checkVacancies();
         hosts.all().forEach(hosts::start);

@@ -65,7 +65,6 @@ final class PowerSimulation {
         this.hosts =
                 new PowerHosts(setup, scheduler, network, new LogLimits(random.nextBoolean() ? 16 : 80, 1 << 14, 50));
         this.history = hosts.history();
-
         hosts.all().stream().skip(setup.voting()).forEach(host -> host.durable = random.nextBoolean());
         network.mesh().lateHellos(0.2);
     }

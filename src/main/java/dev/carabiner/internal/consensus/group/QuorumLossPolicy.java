@@ -31,9 +31,9 @@ public final class QuorumLossPolicy {
         /** Leaves the group: only its voters knew what it has committed, and they have ended. */
         ABANDON,
         /**
-         * Starts a new group with the registers of this one. It is parked until others join. Stored
-         * generations need this to open: one may name this voter, a vacant seat, and a voter that had
-         * no directory.
+         * Starts a new group with the registers of this one. It is parked until others join. That is
+         * for a voter beside a vacant seat, whose only peer has lost its directory or, in a stored
+         * generation, never had one.
          */
         CONTINUE_ALONE
     }

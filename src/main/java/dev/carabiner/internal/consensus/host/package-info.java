@@ -2,7 +2,7 @@
  * Runs a member's consensus on the mesh and a real disk, and offers the registers to the member.
  *
  * <p>May use {@code dev.carabiner}, {@code values}, {@code settings}, {@code ports},
- * {@code base.text}, {@code base.binary}, {@code base.timing}, {@code consensus},
+ * {@code base.text}, {@code base.timing}, {@code consensus},
  * {@code consensus.group}, {@code consensus.voters}, {@code consensus.seat}, {@code consensus.packets},
  * {@code consensus.storage}, {@code consensus.state}, {@code consensus.journal}, {@code mesh},
  * {@code protocol}, {@code lock.rules}, {@code lock.messages}, {@code vertx}, and Vert.x.
