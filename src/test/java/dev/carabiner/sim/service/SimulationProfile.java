@@ -368,11 +368,13 @@ record SimulationProfile(
 
     /**
      * Whether the registers always answer soon. Those that members keep miss each message
-     * that is lost.
+     * that is lost. And while one voter is dead, one that has just restarted withholds its vote.
      */
     boolean registersWork() {
+        boolean delivers = hasNone(Fault.BUS, Fault.ONE_WAY, Fault.CLOSING, Fault.HALF_OPEN);
+        boolean killsNone = hasNone(Fault.CRASH, Fault.DEATH_AT_GRANT, Fault.CROSSED_GRANTS);
         return hasNone(Fault.REGISTER, Fault.OUTAGE, Fault.FAILED_APPLY, Fault.POWER)
-                && (!consensus || hasNone(Fault.BUS, Fault.ONE_WAY, Fault.CRASH, Fault.CLOSING, Fault.HALF_OPEN));
+                && (!consensus || (delivers && killsNone));
     }
 
     boolean fickleClients() {
