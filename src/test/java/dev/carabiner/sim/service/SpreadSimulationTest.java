@@ -22,7 +22,7 @@ class SpreadSimulationTest {
     /** Ends at the first violation, which suits the mutants. */
     @Test
     void seeds_thatCatchTheMutants_areClean() {
-        LongStream.of(1, 2, 3, 7, 8, 9, 11, 12, 13, 26, 42, 51, 52, 67, 92).forEach(SpreadSimulationTest::check);
+        LongStream.of(1, 2, 3, 7, 8, 9, 11, 12, 13, 26, 42, 51, 52, 67, 92, 108).forEach(SpreadSimulationTest::check);
     }
 
     /** In these, a failing or crashing participant wins a race for the last partition, unless the rules prevent it. */

@@ -190,9 +190,14 @@ final class ShardLaneTest {
     }
 
     /** Acquires get half of a batch that cannot take them all. */
-    @ParameterizedTest
-    @CsvSource({"0, 4", "240, 12", "5000, 16"})
-    void batch_growsWithTheDistanceToTheQuorum_upToABound(int commitMillis, int granted) {
+    @Test
+    void batch_growsWithTheDistanceToTheQuorum_upToABound() {
+        assertThat(grantsOfOneBatch(0)).isEqualTo(4);
+        assertThat(grantsOfOneBatch(240)).isEqualTo(12);
+        assertThat(grantsOfOneBatch(5_000)).isEqualTo(16);
+    }
+
+    private static int grantsOfOneBatch(int commitMillis) {
         LockTestCluster cluster = new LockTestCluster();
         cluster.add("m1", new LockLimits(100, 100, 100, 8, 100), Duration.ZERO);
         cluster.ring(1, List.of("m1"), List.of());
@@ -204,8 +209,7 @@ final class ShardLaneTest {
             var _ = share(cluster, "reader" + i);
         }
         cluster.time.passMillis(150);
-
-        assertThat(cluster.holders()).hasSize(granted);
+        return cluster.holders().size();
     }
 
     private static Future<Grant> share(LockTestCluster cluster, String id) {
