@@ -120,7 +120,16 @@ public final class ConsensusTestCluster {
     }
 
     void start(String id) {
-        ScriptedBus bus = new ScriptedBus((to, message) -> transmit(id, VoterIds.directoryOf(to), message.copy()));
+        start(id, journal -> {});
+    }
+
+    /** @param stored fills the journal that the member starts with */
+    void start(String id, Consumer<JournalStorage> stored) {
+        ScriptedBus bus = new ScriptedBus((to, message) -> {
+            if (VoterIds.isDurable(to)) { // Only a stored generation names others.
+                transmit(id, VoterIds.directoryOf(to), message.copy());
+            }
+        });
         OpenContacts contacts = new OpenContacts() {
             @Override
             public Optional<Location> locationOf(String other) {
@@ -129,6 +138,11 @@ public final class ConsensusTestCluster {
                 return VoterIds.nameOf(other)
                         .filter(name -> other.equals(voter(id)) || connected().contains(other))
                         .map(name -> new Location(name, "", ""));
+            }
+
+            @Override
+            public boolean isListed(String other) {
+                return true;
             }
 
             @Override
@@ -146,7 +160,7 @@ public final class ConsensusTestCluster {
 
             @Override
             public boolean hasEnded(String other) {
-                return ended.contains(VoterIds.directoryOf(other));
+                return VoterIds.isDurable(other) && ended.contains(VoterIds.directoryOf(other));
             }
         };
         ConsensusEnvironment environment = new ConsensusEnvironment(
@@ -161,6 +175,7 @@ public final class ConsensusTestCluster {
         Future<JournalStorage> storage = JournalStorage.open(
                 new InstantDisk(), head, JournalContent.none(), environment.forJournal(), new JournalListener() {});
         time.settle();
+        stored.accept(storage.result());
         members.put(id, new Consensus(voter(id), bus, contacts, environment.with(storage.result()), plan, true));
     }
 

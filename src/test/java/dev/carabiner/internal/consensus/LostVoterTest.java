@@ -8,6 +8,9 @@ import dev.carabiner.internal.consensus.packets.VotingStatus;
 import dev.carabiner.internal.consensus.seat.LogLimits;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.Registers;
+import dev.carabiner.internal.consensus.storage.LeftGroups;
+import dev.carabiner.internal.consensus.storage.SeatState;
 import dev.carabiner.internal.consensus.voters.OpenContacts;
 import dev.carabiner.internal.consensus.voters.SameNameCheck;
 import dev.carabiner.internal.consensus.voters.VoterPlan;
@@ -17,6 +20,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -83,6 +87,24 @@ class LostVoterTest {
 
         assertThat(cluster.read("d")).contains(number(6));
         assertThat(cluster.member("d").status().survivors()).isEmpty();
+    }
+
+    @Test
+    void storedVoters_withoutDirectories_areProvenOutByTheirStoredNames() {
+        ConsensusTestCluster cluster = new ConsensusTestCluster();
+        Generation stored = new Generation("1/a", 2, List.of("a in memory", "b in memory", cluster.voter("c")));
+        cluster.start("c", journal -> {
+            journal.storeNames(Map.of("a in memory", "a", "b in memory", "b"));
+            journal.begin(
+                    new SeatState(new Packet.Start(stored, "", new Registers())),
+                    new LeftGroups(Map.of(), Set.of(), ""));
+        });
+
+        start(cluster, "d", "a");
+        assertThat(cluster.member("c").status().out()).containsExactly("a in memory");
+        start(cluster, "e", "b");
+
+        assertThat(cluster.member("c").status().survivors()).containsExactly(cluster.voter("c"));
     }
 
     @Test

@@ -51,6 +51,14 @@ class MutantsTest {
     }
 
     @Test
+    void everyNamedUnitTest_existsWithoutParameters() {
+        assertThat(Mutants.all().stream().flatMap(mutant -> mutant.test().stream()))
+                .allSatisfy(test -> assertThat(Class.forName(SourceTree.TESTS.className(test.type()))
+                                .getDeclaredMethods())
+                        .anyMatch(method -> method.getName().equals(test.method()) && method.getParameterCount() == 0));
+    }
+
+    @Test
     void everyMutantWithoutAUnitTest_hasARecordedSeed() {
         assertThat(Mutants.all())
                 .filteredOn(mutant -> mutant.test().isEmpty())

@@ -98,7 +98,7 @@ final class RestartMutants {
             Mutant.of(
                     "names of voters are forgotten",
                     "The journal keeps the names of voters without a directory.",
-                    failing("OrderlyRestartTest#onlyDirectory_afterAllHaveMoved_isNamed"),
+                    failing("LostVoterTest#storedVoters_withoutDirectories_areProvenOutByTheirStoredNames"),
                     edit("Consensus", "others.sameNames().remember(storage.names(), now());", "")),
             Mutant.of(
                     "a restarted spare raises the tokens",
