@@ -165,10 +165,10 @@ final class LoadCallers {
                         released -> longestReleaseNanos = Math.max(longestReleaseNanos, unexcusedNanos(askedNanos))));
     }
 
-    /** A release gives up within the time to live. The fault is to blame if it took most of that time. */
+    /** A release gives up within the time to live. The fault is to blame if it took most of that time, or a far handover. */
     private boolean isDueToFault(Throwable failure, long askedNanos) {
         return String.valueOf(failure.getMessage()).startsWith("the lease may or may not have ended")
-                && fault.nanosSince(askedNanos) > unexcusedNanos(askedNanos);
+                && (fault.nanosSince(askedNanos) > unexcusedNanos(askedNanos) || fault.hadFarHandoverSince(askedNanos));
     }
 
     private void request(Supplier<Future<?>> call) {

@@ -18,6 +18,7 @@ final class LoadFault {
     // Owned by the simulation, which has one thread.
     private long fromNanos;
     private long untilNanos;
+    private long farHandoverNanos;
 
     enum Kind {
         NONE(0),
@@ -61,6 +62,18 @@ final class LoadFault {
             case CUT_OFF -> cluster.cutOff(host, ABSENCE);
             case STUCK -> cluster.block(host, ABSENCE);
         }
+    }
+
+    /**
+     * Notes that the leader has handed a shard to a far member. That takes 15 round trips, and then each
+     * commit takes two, so the largest crowd on one lock cannot release it within the time to live.
+     */
+    void noteFarHandover() {
+        farHandoverNanos = cluster.scheduler.nowNanos();
+    }
+
+    boolean hadFarHandoverSince(long sinceNanos) {
+        return farHandoverNanos > sinceNanos;
     }
 
     /** Returns how much of the time since then the fault accounts for. */

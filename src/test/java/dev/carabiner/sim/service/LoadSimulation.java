@@ -4,6 +4,7 @@ import static dev.carabiner.sim.service.LoadCallers.DILIGENT;
 
 import dev.carabiner.LockOptions;
 import dev.carabiner.internal.lock.rules.LockLimits;
+import dev.carabiner.internal.lock.service.LockMember;
 import dev.carabiner.internal.lock.service.LockStats;
 import dev.carabiner.internal.ports.RingView;
 import dev.carabiner.sim.SimContext;
@@ -342,7 +343,12 @@ final class LoadSimulation {
     private void passUntil(Duration limit, BooleanSupplier condition) {
         long endNanos = scheduler.nowNanos() + limit.toNanos();
         while (scheduler.nowNanos() < endNanos && !condition.getAsBoolean()) {
+            LockMember leader = cluster.running().get(0).locks();
+            int served = leader.serving();
             cluster.pass(SAMPLE_INTERVAL);
+            if (scenario.far() && leader.equals(cluster.running().get(0).locks()) && leader.serving() < served) {
+                fault.noteFarHandover();
+            }
             List<LockStats> all =
                     cluster.running().stream().map(LoadCluster.Host::stats).toList();
             long inboxBytes = all.stream().mapToLong(LockStats::inboxBytes).sum();
