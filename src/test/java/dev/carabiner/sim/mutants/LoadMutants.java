@@ -45,6 +45,11 @@ final class LoadMutants {
                     failing("LaneInboxTest#next_ofMoreThanFits_letsAReleasePassAllButItsOwnAcquire"),
                     edit("LaneInbox", "passedKeys.addAll(keysOf(command));", "")),
             Mutant.of(
+                    "a reclaim ahead of the ring replaces the last one",
+                    "A wait that a draining member sends away keeps its place.",
+                    failing("ShardLaneTest#reclaims_aheadOfTheRing_keepThePlaceOfARedirectedWait"),
+                    edit("LaneServices", "ring.view().version() < newestRingVersion", "false")),
+            Mutant.of(
                     "a renewal passes its own lease among the unsent calls",
                     "Calls for one lease keep their order.",
                     failing("LockRouterTest#bulkRenewal_behindAFloodOfReleases_takesTheCallOfItsLeaseAlong"),

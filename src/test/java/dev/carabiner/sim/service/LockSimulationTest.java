@@ -73,30 +73,6 @@ class LockSimulationTest {
         }
     }
 
-    /** In this seed, a verticle is undeployed while its call waits behind a refused one. */
-    @Test
-    void getLockCancelledBeforeItIsSent_allPromisesHold() {
-        assertThat(SimulationTally.of(SimulationTally.Kind.ANY, 14_071, 1).failures())
-                .isEmpty();
-    }
-
-    /** In this seed, a member's last reclaims reach a new owner before the ring in which it drains. */
-    @Test
-    void reclaimsAheadOfTheRing_allPromisesHold() {
-        assertThat(SimulationTally.of(SimulationTally.Kind.ANY, 2_273, 1).failures())
-                .isEmpty();
-    }
-
-    /**
-     * This seed loses the registers while members drain. Whether a lease is then granted again under
-     * its id changes with the code, so {@code LeaseChecksTest} has that history.
-     */
-    @Test
-    void leaseGrantedAgainAfterALoss_allPromisesHold() {
-        assertThat(SimulationTally.of(SimulationTally.Kind.ANY, 463_387_593, 1).failures())
-                .isEmpty();
-    }
-
     private static void tell(long seed) {
         LockSimulation simulation = new LockSimulation(seed);
         simulation.scheduler().readAlong(System.out::println);

@@ -716,6 +716,31 @@ final class ShardLaneTest {
         assertThat(cluster.holders()).isEmpty();
     }
 
+    /** m2 drains, of which the ring of m1 knows nothing yet. Its caller goes on at m1. */
+    @Test
+    void reclaims_aheadOfTheRing_keepThePlaceOfARedirectedWait() {
+        LockTestCluster cluster = LockTestCluster.served("m2", "m3");
+        cluster.ring("m1", ManualRing.viewBesideALeave(2, "m1", "m2", "m3"));
+        cluster.register.write(Mishap.SILENT);
+        cluster.acquire("m1", "holder", 5_000);
+        cluster.time.passMillis(5);
+        LockCommand.Wait first = new LockCommand.Wait(1, LockTestCluster.request("first"), new Ticket(1, 1), 0);
+        cluster.replay("m1", reclaimUnderTheNextRing(10, List.of(first)));
+        cluster.replay("m1", reclaimUnderTheNextRing(11, List.of()));
+        cluster.acquire("m1", "second", 60_000);
+        cluster.acquire("m1", "first", 60_000);
+        cluster.time.passMillis(1_200);
+
+        cluster.now(cluster.release("m1", "holder"));
+
+        assertThat(cluster.holders()).containsExactly("first");
+    }
+
+    private static MemberMessage reclaimUnderTheNextRing(long attempt, List<LockCommand.Wait> waits) {
+        LockCommand reclaim = new LockCommand.Reclaim(new AttemptId("m2", attempt), MessagePart.WHOLE, waits);
+        return new MemberMessage.Commands(3, "m2", 10, List.of(new MemberMessage.Commands.ShardCommand(0, reclaim)));
+    }
+
     @Test
     void ask_thatTheCoordinatorHasClosedSince_isDropped() {
         LockTestCluster cluster = LockTestCluster.served("m2");
