@@ -23,6 +23,7 @@ final class ShopDocuments {
                         "missing",
                         new JsonArray(
                                 state.startsWith("lost") ? List.of("127.0.0.1:5902", "127.0.0.1:5903") : List.of()))
+                .put("durable", new JsonArray())
                 .put("required", 3)
                 .put("survives", survives)
                 .put("state", state);

@@ -26,13 +26,13 @@ const sentence = text => `${text.charAt(0).toUpperCase()}${text.slice(1)}${/[.:!
 /**
  * Whether leases survive a restart of all members: the voters with data directories must be a quorum.
  *
- * @param {{state: string, required: number, voters: string[], durable?: string[], group?: string}} raft
- * @returns {boolean | undefined} undefined if the member knows no voters yet, or does not say which have directories
+ * @param {{state: string, required: number, voters: string[], durable: string[], group?: string}} raft
+ * @returns {boolean | undefined} undefined if the member knows no voters yet
  */
 function survivesRestart({ state, required, voters, durable, group }) {
   // Vacant seats count towards a quorum, but a parked group has given them up.
   const seats = state.startsWith('parked') ? voters.length : required;
-  return durable === undefined || group === undefined ? undefined : durable.length > seats / 2;
+  return group === undefined ? undefined : durable.length > seats / 2;
 }
 
 /** How the cluster is: `{word, level, title, text, survivor, isOutage}`. */

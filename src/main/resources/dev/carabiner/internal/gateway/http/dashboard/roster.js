@@ -60,7 +60,7 @@ export class Roster {
     return [...seen, ...strangers]
       .map(member => {
         const gone = member.goneSince !== null;
-        const durable = raft?.durable?.includes(member.name) ?? false;
+        const durable = raft?.durable.includes(member.name) ?? false;
         const presence = presenceOf(member.name);
         // A member votes before it joins the ring, and until after it has left it.
         const isSeated = (raft?.voters.includes(member.name) ?? false) && !isAmong(member, missing);
