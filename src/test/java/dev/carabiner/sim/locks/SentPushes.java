@@ -10,6 +10,9 @@ import java.util.stream.Stream;
 
 /** The pushes that owners have sent, whether or not they arrived. */
 final class SentPushes {
+    /** An owner that ends one lease again and again would fill the heap before the run is judged. */
+    private static final int PUSH_LIMIT = 10_000;
+
     /** A push as an owner sent it. */
     record Sent(String owner, Push push, long atNanos) {}
 
@@ -17,7 +20,11 @@ final class SentPushes {
     private final Map<LeaseKey, List<Sent>> byKey = new HashMap<>();
 
     void add(Sent sent) {
-        byKey.computeIfAbsent(sent.push().key(), first -> new ArrayList<>()).add(sent);
+        List<Sent> ofLease = byKey.computeIfAbsent(sent.push().key(), first -> new ArrayList<>());
+        ofLease.add(sent);
+        if (ofLease.size() > PUSH_LIMIT) {
+            throw new AssertionError("more than " + PUSH_LIMIT + " pushes for one lease, such as " + sent);
+        }
     }
 
     Stream<Sent> of(LeaseKey key) {

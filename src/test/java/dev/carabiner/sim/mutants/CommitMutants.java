@@ -104,14 +104,12 @@ final class CommitMutants {
                     edit(
                             LANE,
                             "private boolean busy;",
-                            "private boolean busy; private List<LockCommand> last = List.of(); private int retries;"),
+                            "private boolean busy; private List<LockCommand> last = List.of();"),
                     edit(LANE, "LockStep step; try", "last = commands; LockStep step; try"),
                     edit(
                             LANE,
                             "current.soft()), step); } else { lose(current, step); }",
-                            // Without a bound, two owners fight until their history fills the heap.
-                            "current.soft()), step); } else if (++retries < 5) { retryOrFail(current); }"
-                                    + " else { lose(current, step); }"),
+                            "current.soft()), step); } else { retryOrFail(current); }"),
                     edit(LANE, "private void lose(Serving current, LockStep step) {", """
                             private void retryOrFail(Serving current) {
                                 busy = true;
