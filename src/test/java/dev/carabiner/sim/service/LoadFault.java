@@ -16,6 +16,7 @@ final class LoadFault {
     private final LoadCluster cluster;
 
     // Owned by the simulation, which has one thread.
+    private Kind struck = Kind.NONE;
     private long fromNanos;
     private long untilNanos;
     private long farHandoverNanos;
@@ -47,6 +48,7 @@ final class LoadFault {
 
     void strike(Kind kind, LoadCluster.Host host) {
         cluster.scheduler.note("fault: " + kind + " of " + host.member().id());
+        struck = kind;
         fromNanos = cluster.scheduler.nowNanos();
         untilNanos = fromNanos + kind.standstill.toNanos();
         if (cluster.machines == LoadCluster.Machines.STARVED
@@ -64,12 +66,18 @@ final class LoadFault {
         }
     }
 
+    boolean hasPaused() {
+        return struck == Kind.PAUSE;
+    }
+
     /**
-     * Notes that the leader has handed a shard to a far member. That takes 15 round trips, and then each
-     * commit takes two, so the largest crowd on one lock cannot release it within the time to live.
+     * Notes that a shard goes to a far member. Unless that one leads, each step of its claim takes two
+     * round trips, and so does each later commit. A read, or the last release of a crowd, may then give up.
      */
-    void noteFarHandover() {
-        farHandoverNanos = cluster.scheduler.nowNanos();
+    void noteFarHandover(String successor) {
+        if (!successor.equals(cluster.running().get(0).member().id())) {
+            farHandoverNanos = cluster.scheduler.nowNanos();
+        }
     }
 
     boolean hadFarHandoverSince(long sinceNanos) {

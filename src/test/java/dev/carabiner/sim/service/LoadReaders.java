@@ -93,6 +93,7 @@ final class LoadReaders {
                     violations.accept("WholeDocument", client + " saw " + holders + " holders");
                 }
             } else if (fault.nanosSince(context.trueNanos(askedNanos)) == 0
+                    && !fault.hadFarHandoverSince(context.trueNanos(askedNanos))
                     && (LockFailures.retryAfter(failure).isEmpty()
                             || (client.atOnce() == 1 && !hasMissedItsTurn(client, askedNanos)))) {
                 violations.accept("ReadIsServed", client + ": " + failure);

@@ -4,7 +4,6 @@ import static dev.carabiner.sim.service.LoadCallers.DILIGENT;
 
 import dev.carabiner.LockOptions;
 import dev.carabiner.internal.lock.rules.LockLimits;
-import dev.carabiner.internal.lock.service.LockMember;
 import dev.carabiner.internal.lock.service.LockStats;
 import dev.carabiner.internal.ports.RingView;
 import dev.carabiner.sim.SimContext;
@@ -112,6 +111,9 @@ final class LoadSimulation {
         this.cluster = new LoadCluster(seed, scenario.machines(), scenario.far() ? FAR : Duration.ZERO);
         this.scheduler = cluster.scheduler;
         this.fault = new LoadFault(cluster);
+        if (scenario.far()) {
+            cluster.traffic.onHandover(fault::noteFarHandover);
+        }
         this.manyHolders =
                 scenario.machines() == Machines.STARVED && (scenario.load() != Load.HOLDING || scheduler.chance(0.5));
         int connections = manyHolders ? between(10, 30) : between(1, 4);
@@ -343,12 +345,7 @@ final class LoadSimulation {
     private void passUntil(Duration limit, BooleanSupplier condition) {
         long endNanos = scheduler.nowNanos() + limit.toNanos();
         while (scheduler.nowNanos() < endNanos && !condition.getAsBoolean()) {
-            LockMember leader = cluster.running().get(0).locks();
-            int served = leader.serving();
             cluster.pass(SAMPLE_INTERVAL);
-            if (scenario.far() && leader.equals(cluster.running().get(0).locks()) && leader.serving() < served) {
-                fault.noteFarHandover();
-            }
             List<LockStats> all =
                     cluster.running().stream().map(LoadCluster.Host::stats).toList();
             long inboxBytes = all.stream().mapToLong(LockStats::inboxBytes).sum();
@@ -361,10 +358,12 @@ final class LoadSimulation {
     private Summary judge() {
         double commands = (double) (cluster.traffic.commands() - probes)
                 / (crowd.requests() + bystander.requests() + otherRequests);
+        // A paused owner keeps the commands that are sent to its successor again.
+        int windows = (scenario.far() ? LockLimits.WINDOW_GROWTH_LIMIT : 1) * (fault.hasPaused() ? 2 : 1);
         check(
                 "QueuedBytes",
                 mostQueuedBytes,
-                (scenario.far() ? LockLimits.WINDOW_GROWTH_LIMIT : 1) * WINDOW_BYTES_LIMIT / scenario.machines().scale
+                windows * WINDOW_BYTES_LIMIT / scenario.machines().scale
                         + mostQueuedWaits * WAIT_BYTES_LIMIT
                         + polledHolders * READ_BYTES_LIMIT);
         check("CommandsARequest", commands, COMMANDS_A_REQUEST_LIMIT);

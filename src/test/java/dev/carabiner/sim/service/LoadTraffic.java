@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 
 /** Makes members pay with time for the messages and writes that they handle, and counts the messages. */
 final class LoadTraffic implements SimBus.Tap {
@@ -29,6 +30,7 @@ final class LoadTraffic implements SimBus.Tap {
     private final Map<Path, LongAdder> flyingBytes = new HashMap<>();
     private long commandNanos;
     private long commands;
+    private Consumer<String> onHandover = successor -> {};
 
     private record Path(SimContext from, SimContext to) {}
 
@@ -44,6 +46,11 @@ final class LoadTraffic implements SimBus.Tap {
                 peer -> flyingBytes.remove(new Path(member, Objects.requireNonNull(contexts.get(peer)))));
         contexts.put(member.name(), member);
         member.taskCost(Duration.ofNanos(commandNanos / 50));
+    }
+
+    /** Tells the id of each member that asks for the handover of a shard. */
+    void onHandover(Consumer<String> listener) {
+        onHandover = listener;
     }
 
     /** Makes all work on locks this much dearer for a while. */
@@ -71,6 +78,9 @@ final class LoadTraffic implements SimBus.Tap {
         Path path = new Path(Objects.requireNonNull(contexts.get(from)), Objects.requireNonNull(contexts.get(to)));
         MemberMessage message = MemberMessageCodec.decode(bytes);
         scheduler.detail(() -> from + " -> " + to + " " + message);
+        if (message instanceof MemberMessage.HandOver request) {
+            onHandover.accept(request.successor());
+        }
         long length = bytes.length();
         long nanos = nanosOfBytes(length) + nanosOf(message);
         path.from().work(nanos / 4);
