@@ -6,7 +6,6 @@ import dev.carabiner.ring.MovedRange;
 import dev.carabiner.ring.RingMember;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -24,12 +23,12 @@ public record RingChange(long previous, long version, HashRing before, HashRing 
 
     /** The names of the members that entered the ring with this change, in order. */
     public List<String> joined() {
-        return without(after, before);
+        return without(after.members(), before.members());
     }
 
     /** The names of the members that left the ring with this change, in order. */
     public List<String> left() {
-        return without(before, after);
+        return without(before.members(), after.members());
     }
 
     /**
@@ -40,7 +39,10 @@ public record RingChange(long previous, long version, HashRing before, HashRing 
         return before.diff(after);
     }
 
-    /** Whether this change gave the key another owner. */
+    /**
+     * Whether this change gave the key another owner. Its other replicas can change although this is
+     * false: see {@link #added} and {@link #removed}.
+     */
     public boolean moved(String key) {
         if (before.isEmpty() || after.isEmpty()) {
             return before.isEmpty() != after.isEmpty();
@@ -48,13 +50,31 @@ public record RingChange(long previous, long version, HashRing before, HashRing 
         return !before.owner(key).name().equals(after.owner(key).name());
     }
 
-    private static List<String> without(HashRing ring, HashRing other) {
-        Set<String> names = new TreeSet<>(names(ring));
-        names.removeAll(names(other));
-        return List.copyOf(names);
+    /**
+     * The names of the members that have become replicas of the key, and so need a copy of it. They
+     * are in the order of {@link Ring#replicas}.
+     *
+     * @param replicas how many members keep each key, at least 1
+     */
+    public List<String> added(String key, int replicas) {
+        return without(after.replicas(key, replicas), before.replicas(key, replicas));
     }
 
-    private static Set<String> names(HashRing ring) {
-        return ring.members().stream().map(RingMember::name).collect(Collectors.toSet());
+    /**
+     * The names of the members that are no longer replicas of the key, also those that have left the
+     * ring. They are in the order that they had before.
+     *
+     * @param replicas how many members keep each key, at least 1
+     */
+    public List<String> removed(String key, int replicas) {
+        return without(before.replicas(key, replicas), after.replicas(key, replicas));
+    }
+
+    private static List<String> without(List<RingMember> members, List<RingMember> others) {
+        Set<String> excluded = others.stream().map(RingMember::name).collect(Collectors.toSet());
+        return members.stream()
+                .map(RingMember::name)
+                .filter(name -> !excluded.contains(name))
+                .toList();
     }
 }
