@@ -204,6 +204,9 @@ public final class HashRing {
      * member of each other zone, then the rest. Empty if the ring is empty. The list for a count
      * starts with the list for any smaller count.
      *
+     * <p>This walks the ring, because a table of replicas would be several times its size. A zone with
+     * few members makes the walk long.
+     *
      * @throws IllegalArgumentException if the count is below 1
      */
     public List<RingMember> replicas(CharSequence key, int count) {

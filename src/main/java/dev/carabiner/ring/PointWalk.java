@@ -35,9 +35,11 @@ final class PointWalk {
         skipToPoint();
     }
 
-    /** Another walk that begins at the current point. */
-    PointWalk copy() {
-        return new PointWalk(segments, width, number, index);
+    /** Returns the owner of this point, and moves to the next. */
+    int passOwner() {
+        int owner = owner();
+        next();
+        return owner;
     }
 
     /**

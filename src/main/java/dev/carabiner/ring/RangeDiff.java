@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.IntFunction;
 
 /**
  * Compares two rings in one walk around both, and finds where they assign different values to keys.
@@ -72,14 +72,14 @@ final class RangeDiff<T> {
         for (RingMember member : ring.owners().members()) {
             nameByOwner.add(names.computeIfAbsent(member.name(), Optional::of));
         }
-        return new Side<>(ring, Optional.empty(), walk -> nameByOwner.get(walk.owner()));
+        return new Side<>(ring, Optional.empty(), (walk, index) -> nameByOwner.get(walk.owner()));
     }
 
     private static Side<List<String>> replicasOf(HashRing ring, int count) {
-        ReplicaWalk replicas = ring.replicaWalk();
         String[] names =
                 Arrays.stream(ring.owners().members()).map(RingMember::name).toArray(String[]::new);
-        return new Side<>(ring, List.of(), walk -> replicas.from(walk.copy(), count, names));
+        IntFunction<List<String>> replicas = ring.replicaWalk().byPoint(ring.points(), count, names);
+        return new Side<>(ring, List.of(), (walk, index) -> replicas.apply(index));
     }
 
     @SuppressWarnings("MixedMutabilityReturnType")
@@ -165,22 +165,27 @@ final class RangeDiff<T> {
         return Long.compareUnsigned(a, b) <= 0 ? a : b;
     }
 
+    private interface Labels<T> {
+        /** The value at the point of this walk, which is the point of this index. */
+        T at(PointWalk walk, int index);
+    }
+
     /** One of the two rings, with the progress of the walk on it. */
     private static final class Side<T> {
         private final int size;
         private final long lastPoint;
         private final PointWalk walk;
-        private final Function<PointWalk, T> labels;
+        private final Labels<T> labels;
         private T label;
         private int passed;
 
         /** @param none the value that a ring without points assigns to keys */
-        Side(HashRing ring, T none, Function<PointWalk, T> labels) {
+        Side(HashRing ring, T none, Labels<T> labels) {
             this.size = ring.points().size();
             this.walk = ring.points().walk();
             this.lastPoint = ring.points().last();
             this.labels = labels;
-            this.label = size == 0 ? none : labels.apply(walk);
+            this.label = size == 0 ? none : labels.at(walk, 0);
         }
 
         boolean isPassed() {
@@ -199,7 +204,7 @@ final class RangeDiff<T> {
                 walk.next(); // After the last point comes the first, whose label also holds over the top.
                 passed++;
             } while (!isPassed() && walk.point() == point);
-            label = labels.apply(walk);
+            label = labels.at(walk, passed % size);
         }
 
         boolean isAtSameSegmentAs(Side<T> other) {
@@ -208,7 +213,7 @@ final class RangeDiff<T> {
 
         void passSegment() {
             passed += walk.leaveSegment();
-            label = labels.apply(walk);
+            label = labels.at(walk, passed % size);
         }
     }
 }

@@ -1,11 +1,15 @@
 package dev.carabiner.ring;
 
-import java.util.ArrayList;
+import java.nio.IntBuffer;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.function.IntSupplier;
+import java.util.stream.IntStream;
 
 /**
  * Walks on from a point and collects distinct members: first one of each zone, in the order met,
@@ -14,6 +18,8 @@ import java.util.Optional;
 final class ReplicaWalk {
     /** Up to this many replicas, a search of the list replaces marks, which would need memory. */
     private static final int FEW = 8;
+
+    private static final int STRETCH_LENGTH = 32;
 
     private final RingMember[] members; // By owner.
     private final int[] zones; // By owner.
@@ -37,48 +43,67 @@ final class ReplicaWalk {
 
     /** Collects min(count, members) members, the owner of the point first. */
     List<RingMember> from(PointWalk point, int count) {
-        return from(point, count, members);
-    }
-
-    /** As {@link #from(PointWalk, int)}, but returns the value of each member. */
-    <T> List<T> from(PointWalk point, int count, T[] values) {
-        int wanted = Math.min(count, memberCount);
-        if (wanted > FEW) {
-            return many(point, wanted, values);
-        }
-        int[] found = new int[wanted];
-        few(point, wanted, found);
-        return switch (wanted) {
-            case 1 -> List.of(values[found[0]]);
-            case 2 -> List.of(values[found[0]], values[found[1]]);
-            case 3 -> List.of(values[found[0]], values[found[1]], values[found[2]]);
-            default -> {
-                List<T> list = new ArrayList<>(wanted);
-                for (int i = 0; i < wanted; i++) {
-                    list.add(values[found[i]]);
-                }
-                yield List.copyOf(list);
-            }
-        };
+        return valuesOf(choose(point::passOwner, count), members);
     }
 
     /**
-     * Fills the front of {@code found} with the first member of each zone, and the rest with
-     * the others.
+     * Returns the replicas by the index of a point, as the value of each member.
+     *
+     * <p>A walk from each point would take quadratic time if one zone has few points. But beyond any
+     * later point, a walk can only choose members that are replicas there. So this cuts the circle into
+     * short stretches, and appends to each the replicas at its end. No walk leaves its stretch.
      */
-    private void few(PointWalk point, int wanted, int[] found) {
-        int apart = Math.min(wanted, zoneCount);
+    <T> IntFunction<List<T>> byPoint(PointTable points, int count, T[] values) {
+        int[] owners = IntStream.generate(points.walk()::passOwner)
+                .limit(points.size())
+                .toArray();
+        int length = STRETCH_LENGTH + Math.min(count, memberCount);
+        int[][] stretches = new int[Math.ceilDiv(owners.length, length)][];
+        IntStream beyond = Arrays.stream(owners); // After the last point comes the first.
+        for (int i = stretches.length - 1; i >= 0; i--) {
+            IntStream own = Arrays.stream(owners, i * length, Math.min((i + 1) * length, owners.length));
+            stretches[i] = IntStream.concat(own, beyond.distinct()).toArray();
+            int[] replicas = choose(IntBuffer.wrap(stretches[i])::get, count);
+            beyond = Arrays.stream(stretches[i]).filter(owner -> isAmong(owner, replicas, 0, replicas.length));
+        }
+        return point -> {
+            IntBuffer walk = IntBuffer.wrap(stretches[point / length]).position(point % length);
+            return valuesOf(choose(walk::get, count), values);
+        };
+    }
+
+    private static <T> List<T> valuesOf(int[] owners, T[] values) {
+        return switch (owners.length) {
+            case 1 -> List.of(values[owners[0]]);
+            case 2 -> List.of(values[owners[0]], values[owners[1]]);
+            case 3 -> List.of(values[owners[0]], values[owners[1]], values[owners[2]]);
+            default -> Arrays.stream(owners).mapToObj(owner -> values[owner]).toList();
+        };
+    }
+
+    /** Returns the first owner of each zone that the walk meets, followed by the others. */
+    private int[] choose(IntSupplier walk, int count) {
+        int[] found = new int[Math.min(count, memberCount)];
+        if (found.length > FEW) {
+            many(walk, found);
+        } else {
+            few(walk, found);
+        }
+        return found;
+    }
+
+    private void few(IntSupplier walk, int[] found) {
+        int apart = Math.min(found.length, zoneCount);
         int nextApart = 0;
         int nextOther = apart;
-        while (nextApart < apart || nextOther < wanted) {
-            int owner = point.owner();
-            point.next();
+        while (nextApart < apart || nextOther < found.length) {
+            int owner = walk.getAsInt();
             if (isAmong(owner, found, 0, nextApart) || isAmong(owner, found, apart, nextOther)) {
                 continue;
             }
             if (!isZoneAmong(zones[owner], found, nextApart)) {
                 found[nextApart++] = owner;
-            } else if (nextOther < wanted) {
+            } else if (nextOther < found.length) {
                 found[nextOther++] = owner;
             }
         }
@@ -102,27 +127,24 @@ final class ReplicaWalk {
         return false;
     }
 
-    private <T> List<T> many(PointWalk point, int wanted, T[] values) {
-        int apart = Math.min(wanted, zoneCount);
-        List<T> found = new ArrayList<>(wanted);
-        List<T> others = new ArrayList<>();
+    private void many(IntSupplier walk, int[] found) {
+        int apart = Math.min(found.length, zoneCount);
+        int nextApart = 0;
+        int nextOther = apart;
         BitSet seenMembers = new BitSet(members.length);
         BitSet seenZones = new BitSet(zoneCount);
-        while (found.size() < apart || found.size() + others.size() < wanted) {
-            int owner = point.owner();
-            point.next();
+        while (nextApart < apart || nextOther < found.length) {
+            int owner = walk.getAsInt();
             if (seenMembers.get(owner)) {
                 continue;
             }
             seenMembers.set(owner);
             if (!seenZones.get(zones[owner])) {
                 seenZones.set(zones[owner]);
-                found.add(values[owner]);
-            } else if (others.size() < wanted - apart) {
-                others.add(values[owner]);
+                found[nextApart++] = owner;
+            } else if (nextOther < found.length) {
+                found[nextOther++] = owner;
             }
         }
-        found.addAll(others);
-        return List.copyOf(found);
     }
 }

@@ -2,7 +2,9 @@ package dev.carabiner.ring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -38,6 +40,19 @@ class LargeRingTest {
                 .isCloseTo(1.0 / (MEMBERS + 1), within(5.0 / 16 / MEMBERS)) // Five sigma: 1 / sqrt(256) each.
                 .isCloseTo(grown.balance().members().getOrDefault("guest", 0.0), within(1e-12));
         assertThat(ring.diff(grown.without("guest"))).isEmpty();
+    }
+
+    /** A walk from each point to the lone member's one point would take 10^11 steps. */
+    @Test
+    @Tag("heavy")
+    void diffReplicas_withOneSmallMemberAloneInAZone_endsAndCopiesAllKeysToIt() {
+        HashRing ring = HashRing.of(RingHash.XXH3, 256, members(2_000));
+        HashRing grown = ring.with(new RingMember("alone", 0.001, Optional.of("east")));
+
+        List<MovedReplicas> moved = assertTimeoutPreemptively(Duration.ofMinutes(1), () -> ring.diffReplicas(grown, 3));
+
+        assertThat(moved).allMatch(range -> range.fresh().equals(List.of("alone")));
+        assertThat(MovedReplicas.copied(moved)).isCloseTo(1, within(1e-9));
     }
 
     private static void assertOwners(HashRing ring) {
