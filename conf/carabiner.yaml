@@ -274,7 +274,7 @@ ring:
   minMembers: 1
 
   # Whether this member owns keys. Default: true. Set false on spares and other members that run none of your code.
-  # They may still vote, lead and own locks.
+  # They may still vote, lead and own locks. An application can take its keys later, with ring().takeKeys().
   keys: true
 
 limits:

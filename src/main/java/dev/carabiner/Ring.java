@@ -7,6 +7,7 @@ import dev.carabiner.ring.RingMember;
 import io.vertx.core.Closeable;
 import io.vertx.core.Completable;
 import io.vertx.core.Context;
+import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import java.util.List;
@@ -89,6 +90,19 @@ public final class Ring {
         Contexts.onUndeploy(context, subscription);
         subscription.wake(); // The ring may have changed before the listener was registered.
         return subscription;
+    }
+
+    /**
+     * Gives a member that started with {@code ring.keys: false} its share of the keys, until it
+     * leaves. Call this once it can serve them: until then it can already listen to the ring, and
+     * register its consumers. Safe to repeat, also on a member that has keys.
+     *
+     * @return completes, on the caller's context, when the ring of this member includes it. That takes
+     *     a quorum and {@code ring.minMembers} active members, and has no timeout. Fails with
+     *     {@code unavailable} if the member leaves first
+     */
+    public Future<Void> takeKeys() {
+        return shared.get().takeKeys();
     }
 
     private MemberRing.Snapshot latest() {

@@ -31,6 +31,7 @@ public final class SimMembers {
     private final List<SimMember> members = new ArrayList<>();
 
     private LongSupplier registerBytes = () -> 0;
+    private boolean takesKeys = true;
     private boolean spreadsLocks;
     private Optional<RingView> newest = Optional.empty();
     private int placementChanges;
@@ -111,6 +112,11 @@ public final class SimMembers {
         spreadsLocks = false;
     }
 
+    /** Lets the members that start from now on begin without keys. */
+    public void startWithoutKeys() {
+        takesKeys = false;
+    }
+
     /** How often the shards were spread for their size, or gathered after that. The two take turns. */
     public int placementChanges() {
         return placementChanges;
@@ -179,7 +185,7 @@ public final class SimMembers {
                 Format.NEWEST,
                 "simulated",
                 true,
-                true);
+                takesKeys);
         Membership membership = new Membership(
                 self,
                 settings.with(settings.nameWait(), spreadsLocks),

@@ -1,15 +1,19 @@
 package dev.carabiner.internal.member;
 
+import dev.carabiner.internal.membership.MembershipVerticle;
 import dev.carabiner.internal.ports.RingView;
 import dev.carabiner.internal.ports.SharedRing;
 import dev.carabiner.ring.HashRing;
+import io.vertx.core.Future;
 
 /** Shows a member's ring to the application in its process. May be used from any context. */
 public final class MemberRing {
+    private final MembershipVerticle membership;
     private final SharedRing shared;
 
-    MemberRing(SharedRing shared) {
-        this.shared = shared;
+    MemberRing(MembershipVerticle membership) {
+        this.membership = membership;
+        this.shared = membership.ring();
     }
 
     /**
@@ -24,6 +28,11 @@ public final class MemberRing {
     public Snapshot now() {
         RingView view = shared.view();
         return new Snapshot(view.version(), view.ring());
+    }
+
+    /** Gives this member its share of the keys. Completes on the caller's context. */
+    public Future<Void> takeKeys() {
+        return membership.takeKeys();
     }
 
     /**

@@ -204,7 +204,7 @@ public final class MemberService {
      * @throws IllegalStateException before the member has joined
      */
     public MemberRing ring() {
-        return joined.map(here -> new MemberRing(here.membership().ring()))
+        return joined.map(here -> new MemberRing(here.membership()))
                 .orElseThrow(() -> new IllegalStateException(
                         "ring: the member has not joined (expected: a call after it has joined the ring)"));
     }

@@ -109,6 +109,11 @@ public final class MembershipVerticle extends VerticleBase {
         return new ContextSharedRing(vertx, context, membership);
     }
 
+    /** See {@link Membership#takeKeys}. May be called from any context. */
+    public Future<Void> takeKeys() {
+        return CallerPromise.call(vertx, context, membership::takeKeys);
+    }
+
     /**
      * Takes this member out of the ring, as leaving; see {@link Membership#leave}. May be called
      * from any context.

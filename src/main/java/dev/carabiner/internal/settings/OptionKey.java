@@ -332,7 +332,7 @@ enum OptionKey {
             "ring.keys",
             "true",
             "true, false",
-            "false: the member owns no keys. It may still vote, lead and own locks. Set it on spares and other members that run none of your code",
+            "false: the member owns no keys, until it calls takeKeys(). It may still vote, lead and own locks. Set it on spares and other members that run none of your code",
             "if all members have false, keyed messages fail and shards run nowhere"),
     LIMITS_FRAME("limits.frame", "64KiB", "1KiB to 16MiB", "largest WebSocket message", "a share of the heap"),
     LIMITS_BODY("limits.body", "1MiB", "1KiB to 64MiB", "largest HTTP body", "a share of the heap"),

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.carabiner.Carabiner;
 import dev.carabiner.Lease;
 import dev.carabiner.LockOptions;
+import dev.carabiner.Member;
 import dev.carabiner.client.CarabinerClient;
 import dev.carabiner.cluster.ClusterSettings;
 import io.vertx.core.Future;
@@ -41,6 +42,10 @@ final class KeylessMemberIT {
             await(member.keyed()
                     .entities("kind", (key, lease) -> Future.succeededFuture(message -> Future.succeededFuture()))
                     .send("key", 1));
+
+            await(member.ring().takeKeys());
+            assertThat(member.ring().isMine("key")).isTrue();
+            assertThat(member.members()).allMatch(Member::takesKeys);
         } finally {
             await(member.close());
         }
