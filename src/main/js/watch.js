@@ -69,16 +69,27 @@ function leaderIn({ holders }) {
   return leader ? { holder: leader.holder, token: leader.token } : null;
 }
 
-/** What the listener of a watch was told: the leases of its locks, and the versions of members and ring. */
+/**
+ * Tells two states of `members` or `ring` apart. Members can become unreachable within one version.
+ *
+ * @param {string} topic
+ * @param {Record<string, any>} document
+ * @returns {string}
+ */
+function editionOf(topic, { version, quorum, members = [] }) {
+  return String(topic === 'ring' ? version : [version, quorum, members.map(member => member.reachable)]);
+}
+
+/** What the listener of a watch was told: the leases of its locks, and the editions of members and ring. */
 class WatchedState {
-  /** @type {Map<string, number | boolean>} versions, and for each lease whether it is only kept */
+  /** @type {Map<string, string | boolean>} editions, and for each lease whether it is only kept */
   #facts = new Map();
 
   /** @param {Record<string, any>} state by topic, as `watch.start` returns it */
   constructor(state) {
     for (const [topic, document] of Object.entries(state)) {
       if (topic === 'members' || topic === 'ring') {
-        this.#facts.set(`${topic}.changed`, document.version);
+        this.#facts.set(`${topic}.changed`, editionOf(topic, document));
       } else {
         for (const { lock, holders = [] } of document.locks ?? [document]) {
           holders.forEach(({ token, kept = false }) => this.#facts.set(`${token} ${lock}`, kept));
@@ -91,9 +102,10 @@ class WatchedState {
    * @param {string} event
    * @param {Record<string, any>} data
    */
-  apply(event, { version, lock, token, cause, kept = false }) {
+  apply(event, data) {
+    const { lock, token, cause, kept = false } = data;
     if (event !== 'lock.changed') {
-      this.#facts.set(event, version);
+      this.#facts.set(event, editionOf(event.split('.')[0], data));
     } else if (cause === 'granted' || cause === 'renewed') {
       this.#facts.set(`${token} ${lock}`, kept);
     } else {

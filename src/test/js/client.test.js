@@ -966,3 +966,20 @@ test('a watch of the ring gets a version that it has missed, also after a read h
   assert.deepEqual(seen, ['watching 1', 'ring.changed 2', 'watching 3']);
   assert.equal(members.asked('watch.start').length, 4);
 });
+
+test('a watcher of the members hears of a lost connection whose event was lost', async () => {
+  await connected();
+  const list = reachable => ({ version: 1, quorum: true, members: [{ name: 'a', reachable }] });
+  let state = { members: list(true) };
+  members.on['watch.start'] = ({ topics }) => ({ watching: topics, state });
+  const seen = [];
+  client.watch(['members'], (event, data) => seen.push(`${event} ${(data.state?.members ?? data).members[0].reachable}`));
+  await settle();
+  state = { members: list(false) };
+  await time.pass(5_000);
+  state = { members: list(true) };
+  members.socket.say({ event: 'members.changed', data: list(true) });
+  await time.pass(5_000);
+
+  assert.deepEqual(seen, ['watching true', 'watching false', 'members.changed true']);
+});

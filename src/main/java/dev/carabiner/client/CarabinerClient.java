@@ -265,8 +265,8 @@ public final class CarabinerClient {
      *
      * <ul>
      *   <li>{@code watch.resumed} {@code {watching, state}}: the client may have missed events of
-     *       these topics. Either it has changed sockets, or its check every 5 s has found holders
-     *       or versions that no event reported. {@code state} includes the missed changes, in the
+     *       these topics. Either it has changed sockets, or its check every 5 s has found a
+     *       change that no event reported. {@code state} includes the missed changes, in the
      *       form that {@code watch.start} returns. Many topics are split over several such events.
      *       Later events are newer than this state, or included in it.
      *   <li>{@code watch.ended} {@code {topics, error}}: the client no longer watches these topics,

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The state of one topic as the listeners know it: its leases, or the version of the members or the
+ * The state of one topic as the listeners know it: its leases, or the edition of the members or the
  * ring. If a later read differs, they may have missed an event. Owned by the link's context.
  */
 final class WatchedState {
@@ -20,7 +20,7 @@ final class WatchedState {
     /** For each lease, whether it is released and in its minimum hold. */
     private final Map<HeldLease, Boolean> leases = new HashMap<>();
 
-    private long version;
+    private List<Object> edition;
 
     private record HeldLease(String lock, long token) {}
 
@@ -28,7 +28,7 @@ final class WatchedState {
     WatchedState(String topic, JsonObject result) {
         this.topic = topic;
         JsonObject state = result.getJsonObject("state", new JsonObject()).getJsonObject(topic, new JsonObject());
-        this.version = state.getLong("version", 0L);
+        this.edition = editionOf(state);
         List<JsonObject> locks =
                 topic.startsWith(LOCKS) ? objects(state, "locks").toList() : List.of(state);
         for (JsonObject lock : locks) {
@@ -41,7 +41,7 @@ final class WatchedState {
     /** Applies an event, if it belongs to this topic. */
     void apply(String event, JsonObject data) {
         if (event.equals(topic + ".changed")) {
-            version = data.getLong("version", 0L);
+            edition = editionOf(data);
         } else if (event.equals(LockEvents.CHANGED) && covers(data.getString("lock", ""))) {
             HeldLease lease = new HeldLease(data.getString("lock", ""), data.getLong("token", 0L));
             switch (data.getString("cause", "")) {
@@ -51,12 +51,24 @@ final class WatchedState {
         }
     }
 
+    /** Members can become unreachable, and the quorum can be lost, within one version. */
+    private List<Object> editionOf(JsonObject document) {
+        long version = document.getLong("version", 0L);
+        if (!topic.equals("members")) {
+            return List.of(version);
+        }
+        List<Boolean> reachable = objects(document, "members")
+                .map(member -> member.getBoolean("reachable", true))
+                .toList();
+        return List.of(version, document.getBoolean("quorum", true), reachable);
+    }
+
     private static boolean isKept(JsonObject lease) {
         return lease.getBoolean("kept", false);
     }
 
     boolean matches(WatchedState other) {
-        return version == other.version && leases.equals(other.leases);
+        return edition.equals(other.edition) && leases.equals(other.leases);
     }
 
     private boolean covers(String lock) {

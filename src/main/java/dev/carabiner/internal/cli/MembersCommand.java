@@ -43,7 +43,7 @@ final class MembersCommand implements Callable<Integer> {
         Documents.each(response, "members")
                 .forEach(member -> table.add(
                         member.getString("name"),
-                        member.getString("state"),
+                        member.getBoolean("reachable", true) ? member.getString("state") : "unreachable",
                         member.getString("zone", "-"),
                         member.getValue("weight").toString(),
                         member.getString("http", "-"),
@@ -54,5 +54,8 @@ final class MembersCommand implements Callable<Integer> {
                                 ? "yes"
                                 : member.getBoolean("votes", true) ? "spare" : "no"));
         table.print(terminal.out());
+        if (!response.getBoolean("quorum", true)) {
+            terminal.out().println("No quorum confirms this list. For the next step, run: carabiner cluster");
+        }
     }
 }

@@ -3,8 +3,8 @@
  * division of the lock table ({@link Shards}), the settings ({@link LockSettings}), the ports to
  * the outside ({@link LockPorts}), and the observer of measurements ({@link LockObserver}).
  *
- * <p>May use {@code dev.carabiner}, {@code values}, {@code ring}, {@code lock.rules} and
- * {@code ports}.
+ * <p>May use {@code dev.carabiner}, {@code values}, {@code ring}, {@code lock.rules},
+ * {@code protocol} and {@code ports}.
  *
  * <p>A request for a lock passes through these packages:
  *

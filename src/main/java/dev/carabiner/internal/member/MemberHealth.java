@@ -49,18 +49,18 @@ final class MemberHealth {
         this.ticker = ticker;
     }
 
-    /** Begins the checks, which go on until the member leaves. Call this once, when it has just joined. */
-    void follow(Timers timers, BooleanSupplier leaving) {
-        note(findIn(ring.view()), timers, leaving);
+    /** Begins the checks, which go on until the member has left. Call this once, when it has just joined. */
+    void follow(Timers timers, BooleanSupplier left) {
+        note(findIn(ring.view()), timers, left);
     }
 
-    private void note(Finding finding, Timers timers, BooleanSupplier leaving) {
+    private void note(Finding finding, Timers timers, BooleanSupplier left) {
         long now = ticker.nanoTime();
         ready = ready.after(finding.obstacles().isEmpty(), finding.othersWork(), now);
         reasonsNotReady = ready.reasonsNotReady(finding.obstacles(), now);
         timers.within(CHECK_INTERVAL, () -> {
-            if (!leaving.getAsBoolean()) {
-                find().onSuccess(next -> note(next, timers, leaving));
+            if (!left.getAsBoolean()) {
+                find().onSuccess(next -> note(next, timers, left));
             }
         });
     }
@@ -70,20 +70,28 @@ final class MemberHealth {
         return reasonsNotReady;
     }
 
+    /** Whether a quorum has recently confirmed the ring of this member, and is not known to be lost. */
+    boolean hasQuorum() {
+        return !isCutOff(raft.get()) && contactAge().compareTo(CONTACT_TIMEOUT) <= 0;
+    }
+
     /** Unlike readiness, this also fails when no other member would do better. */
     Duration requireQuorumContact() {
-        Duration age = Duration.ofNanos(ticker.nanoTime() - contactNanos);
-        boolean cutOff = isCutOff(raft.get());
-        if (cutOff || age.compareTo(CONTACT_TIMEOUT) > 0) {
+        Duration age = contactAge();
+        if (!hasQuorum()) {
             throw new OperationFailure(
                     ErrorCode.UNAVAILABLE,
                     "this member last reached a quorum " + age.toSeconds() + " s ago",
-                    cutOff ? JsonObject.of(LockFailures.NO_QUORUM, true) : JsonObject.of());
+                    isCutOff(raft.get()) ? JsonObject.of(LockFailures.NO_QUORUM, true) : JsonObject.of());
         }
         if (ring.view().lockRing().isEmpty()) {
             throw LockFailures.unavailable("the ring has too few active members");
         }
         return age;
+    }
+
+    private Duration contactAge() {
+        return Duration.ofNanos(ticker.nanoTime() - contactNanos);
     }
 
     /** A leader that was paused or cut off learns only seconds later that it no longer leads. */

@@ -30,6 +30,7 @@ import dev.carabiner.internal.ports.SharedRing;
 import dev.carabiner.internal.ports.StopReason;
 import dev.carabiner.internal.protocol.LockBounds;
 import dev.carabiner.internal.protocol.LockFailures;
+import dev.carabiner.internal.protocol.Reach;
 import dev.carabiner.internal.settings.ParsedOptions;
 import dev.carabiner.internal.vertx.ContextTimers;
 import dev.carabiner.internal.vertx.Contexts;
@@ -194,6 +195,13 @@ public final class MemberService {
         return view().map(RingView::members).orElse(List.of());
     }
 
+    /** Returns what this member can reach; nothing before it has joined. */
+    public Reach reach() {
+        return joined.map(here ->
+                        new Reach(cluster.registers().ids(), here.health().hasQuorum()))
+                .orElse(Reach.NONE);
+    }
+
     private Optional<RingView> view() {
         return joined.map(here -> here.membership().ring().view());
     }
@@ -269,7 +277,8 @@ public final class MemberService {
                     registers::shard,
                     observer,
                     cluster.mesh(),
-                    cluster.registers()::distances);
+                    cluster.registers()::distances,
+                    this::reach);
             return shutdown.deploy(locks).compose(locksHere -> {
                 MemberDrain drain = new MemberDrain(vertx, ring, memberId, cluster::raftStatus, this::drainSelf);
                 MemberLeave leave =
@@ -309,7 +318,7 @@ public final class MemberService {
         LockEventsOnBus events = new LockEventsOnBus(vertx, locks.member().watches(), ClusterMember.LOCK_EVENTS);
         cluster.onLockEventConsumers(locks.coordination(), events::listenedTo);
         // Not on the coordination context: if that hangs, the checks have to find out.
-        here.health().follow(new ContextTimers(Contexts.create(vertx)), leaving::get);
+        here.health().follow(new ContextTimers(Contexts.create(vertx)), left()::isComplete);
         locks.coordination()
                 .runOnContext(now -> files.start(
                         locks.member().diagnosis().surveys(),

@@ -3,6 +3,7 @@ package dev.carabiner.internal.membership;
 import dev.carabiner.Member;
 import dev.carabiner.internal.ports.RingView;
 import dev.carabiner.internal.protocol.MemberDocuments;
+import dev.carabiner.internal.protocol.Reach;
 import dev.carabiner.ring.HashRing;
 import dev.carabiner.ring.MovedRange;
 import dev.carabiner.ring.RingMember;
@@ -53,16 +54,14 @@ public record MembershipChange(
     }
 
     /**
-     * The event {@code members.changed}: {@code {joined, left, changed, members, version}}. All
-     * fields but the version are lists of members.
+     * The event {@code members.changed}: the result of {@code members.list}, and the lists of members
+     * {@code joined}, {@code left} and {@code changed}.
      */
-    public JsonObject membersEvent() {
-        return new JsonObject()
-                .put("joined", documents(joined))
-                .put("left", documents(left))
-                .put("changed", documents(changed))
-                .put("members", documents(after.members()))
-                .put("version", after.version());
+    public JsonObject membersEvent(Reach reach) {
+        return MemberDocuments.list(after.version(), after.members(), reach)
+                .put("joined", MemberDocuments.members(joined, reach))
+                .put("left", MemberDocuments.members(left, reach))
+                .put("changed", MemberDocuments.members(changed, reach));
     }
 
     /**
@@ -77,10 +76,6 @@ public record MembershipChange(
                 .put("joined", added(before.ring(), after.ring()))
                 .put("left", added(after.ring(), before.ring()))
                 .put("moved", moved());
-    }
-
-    private static JsonArray documents(List<Member> members) {
-        return new JsonArray(members.stream().map(MemberDocuments::member).toList());
     }
 
     private static Optional<Member> findById(RingView view, Member member) {

@@ -7,6 +7,7 @@ import dev.carabiner.internal.ports.Register;
 import dev.carabiner.internal.ports.SharedRing;
 import dev.carabiner.internal.ports.Ticker;
 import dev.carabiner.internal.ports.Timers;
+import dev.carabiner.internal.protocol.Reach;
 import dev.carabiner.internal.vertx.CallerPromise;
 import dev.carabiner.internal.vertx.Consumers;
 import dev.carabiner.internal.vertx.ContextSharedRing;
@@ -54,7 +55,8 @@ public final class MembershipVerticle extends VerticleBase {
             LiveMembers liveMembers) {
         this.membership = new Membership(
                 self, settings, new MembershipPorts(register, ticker, timers, liveMembers, this::announce));
-        membership.onOwnChange(this::publish);
+        // A quorum has just confirmed each change that is published.
+        membership.onOwnChange(change -> publish(change, new Reach(liveMembers.ids(), true)));
     }
 
     /** Listens for hints. Writes nothing before {@link #join}. */
@@ -143,11 +145,11 @@ public final class MembershipVerticle extends VerticleBase {
         vertx.eventBus().publish(HINTS, version);
     }
 
-    private void publish(MembershipChange change) {
+    private void publish(MembershipChange change, Reach reach) {
         vertx.eventBus()
                 .publish(
                         MEMBERS_EVENTS,
-                        OwnJson.forEventBus(change.membersEvent()),
+                        OwnJson.forEventBus(change.membersEvent(reach)),
                         named(MembershipChange.MEMBERS_CHANGED));
         vertx.eventBus()
                 .publish(RING_EVENTS, OwnJson.forEventBus(change.ringEvent()), named(MembershipChange.RING_CHANGED));

@@ -65,7 +65,7 @@ public final class LockReads {
         this.locks = locks;
         this.operations = operations;
         this.listing = new LockListing(locks, operations);
-        this.states = new TopicStates(locks.watches()::view, operations, listing);
+        this.states = new TopicStates(locks.watches().members(), operations, listing);
     }
 
     /** Returns the result of {@code lock.get}. */

@@ -43,6 +43,7 @@ import dev.carabiner.internal.protocol.MemberDocuments;
 import dev.carabiner.internal.protocol.NoArgs;
 import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.OwnerArgs;
+import dev.carabiner.internal.protocol.Reach;
 import dev.carabiner.internal.protocol.ReleaseArgs;
 import dev.carabiner.internal.protocol.Released;
 import dev.carabiner.internal.protocol.RenewAllArgs;
@@ -327,8 +328,8 @@ public final class MemberOperations implements Operations {
     }
 
     private Future<JsonObject> ringGet(MemberSession session) {
-        JsonObject document =
-                RingDocuments.ring(ring.view().version(), ring.view().ring());
+        RingView view = ring.view();
+        JsonObject document = RingDocuments.ring(view.version(), view.ring(), reach().quorum());
         if (!session.caller().scopes().isAdmin()) {
             // The hot entries contain names of locks and keys, which a caller that may only see the
             // ring must not learn.
@@ -373,7 +374,11 @@ public final class MemberOperations implements Operations {
 
     private Future<JsonObject> membersList() {
         RingView view = ring.view();
-        return Future.succeededFuture(MemberDocuments.listAt(view.version(), view.members()));
+        return Future.succeededFuture(MemberDocuments.list(view.version(), view.members(), reach()));
+    }
+
+    private Reach reach() {
+        return locks.watches().members().reach();
     }
 
     private Future<JsonObject> clusterGet() {

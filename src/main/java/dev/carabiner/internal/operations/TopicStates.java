@@ -1,8 +1,10 @@
 package dev.carabiner.internal.operations;
 
+import dev.carabiner.internal.lock.coordinator.MemberListWatch;
 import dev.carabiner.internal.ports.RingView;
 import dev.carabiner.internal.protocol.ListArgs;
 import dev.carabiner.internal.protocol.MemberDocuments;
+import dev.carabiner.internal.protocol.Reach;
 import dev.carabiner.internal.protocol.RingDocuments;
 import dev.carabiner.internal.protocol.Topic;
 import io.vertx.core.Future;
@@ -10,23 +12,22 @@ import io.vertx.core.json.JsonObject;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
-import java.util.function.Supplier;
+import java.util.function.BiFunction;
 
 /** Reads the present state of the topics that can be watched. */
 final class TopicStates {
-    private final Supplier<RingView> ring;
+    private final MemberListWatch members;
     private final LockOperations operations;
     private final LockListing listing;
 
-    TopicStates(Supplier<RingView> ring, LockOperations operations, LockListing listing) {
-        this.ring = ring;
+    TopicStates(MemberListWatch members, LockOperations operations, LockListing listing) {
+        this.members = members;
         this.operations = operations;
         this.listing = listing;
     }
 
     /**
-     * Reads the state of each topic, by its label: {@code members.list} with a version,
+     * Reads the state of each topic, by its label: {@code members.list},
      * {@code ring.get}, the lock, or the first page of locks. Fails if one of them cannot be
      * read.
      */
@@ -52,8 +53,10 @@ final class TopicStates {
 
     private Future<UnencodedResult> state(Topic topic, int entries, Object connection) {
         return switch (topic) {
-            case Topic.Members _ -> ofRing(view -> MemberDocuments.listAt(view.version(), view.members()));
-            case Topic.Ring _ -> ofRing(view -> RingDocuments.ring(view.version(), view.ring()));
+            case Topic.Members _ ->
+                ofRing((view, reach) -> MemberDocuments.list(view.version(), view.members(), reach));
+            case Topic.Ring _ ->
+                ofRing((view, reach) -> RingDocuments.ring(view.version(), view.ring(), reach.quorum()));
             case Topic.Lock lock -> operations.snapshot(lock.name()).map(UnencodedResult::of);
             case Topic.Locks locks ->
                 listing.page(ListArgs.first(locks.prefix()), entries, connection)
@@ -61,8 +64,9 @@ final class TopicStates {
         };
     }
 
-    private Future<UnencodedResult> ofRing(Function<RingView, JsonObject> document) {
-        RingView view = ring.get();
-        return Future.succeededFuture(new UnencodedResult(0, anybody -> document.apply(view)));
+    private Future<UnencodedResult> ofRing(BiFunction<RingView, Reach, JsonObject> document) {
+        RingView view = members.view();
+        Reach reach = members.reach();
+        return Future.succeededFuture(new UnencodedResult(0, anybody -> document.apply(view, reach)));
     }
 }

@@ -11,25 +11,25 @@ public final class MemberDocuments {
     private MemberDocuments() {}
 
     /** The result of {@code members.list}. */
-    public static JsonObject list(List<Member> members) {
+    public static JsonObject list(long version, List<Member> members, Reach reach) {
         return new JsonObject()
-                .put(
-                        "members",
-                        new JsonArray(
-                                members.stream().map(MemberDocuments::member).toList()));
+                .put("members", members(members, reach))
+                .put("version", version)
+                .put("quorum", reach.quorum());
     }
 
-    /** The result of {@code members.list} with its ring version, for clients that watch. */
-    public static JsonObject listAt(long version, List<Member> members) {
-        return list(members).put("version", version);
+    public static JsonArray members(List<Member> members, Reach reach) {
+        return new JsonArray(
+                members.stream().map(member -> member(member, reach)).toList());
     }
 
     /** One member. Leaves out the fields for a zone or an HTTP gateway that it does not have. */
-    public static JsonObject member(Member member) {
+    private static JsonObject member(Member member, Reach reach) {
         JsonObject json = new JsonObject()
                 .put("name", member.name())
                 .put("id", member.id())
-                .put("state", member.state().label());
+                .put("state", member.state().label())
+                .put("reachable", reach.includes(member));
         member.zone().ifPresent(zone -> json.put("zone", zone));
         json.put("weight", member.weight()).put("address", member.address());
         member.http().ifPresent(url -> json.put("http", url));

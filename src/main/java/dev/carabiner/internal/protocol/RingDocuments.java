@@ -18,11 +18,12 @@ public final class RingDocuments {
     private RingDocuments() {}
 
     /** The result of {@code ring.get}. */
-    public static JsonObject ring(long version, HashRing ring) {
+    public static JsonObject ring(long version, HashRing ring, boolean quorum) {
         List<JsonObject> members =
                 ring.members().stream().map(RingDocuments::member).toList();
         return new JsonObject()
                 .put("version", version)
+                .put("quorum", quorum)
                 .put("hash", ring.hash().label())
                 .put("virtualNodes", ring.virtualNodes())
                 .put("digest", RingHash.hex(ring.digest()))

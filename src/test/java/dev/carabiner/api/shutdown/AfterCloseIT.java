@@ -30,6 +30,7 @@ import dev.carabiner.client.ClientOptions;
 import dev.carabiner.cluster.ClusterSettings;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.config.CarabinerOptions;
+import dev.carabiner.internal.ports.ManualRing;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -277,6 +278,9 @@ final class AfterCloseIT {
                         SingletonOptions.defaults(),
                         EntityOptions.defaults(),
                         entityType(),
+                        ManualRing.viewOf(1, List.of("other"), List.of())
+                                .members()
+                                .getFirst(),
                         new DeliveryOptions(),
                         new JsonObject())
                 .filter(type::isInstance)

@@ -44,7 +44,8 @@ class RingCommandIT {
     /** The command repeats a request that is not answered within some seconds. */
     private final List<String> asked = new CopyOnWriteArrayList<>();
 
-    private volatile JsonObject answer = new JsonObject().put("ok", true).put("result", RingDocuments.ring(12, RING));
+    private volatile JsonObject answer =
+            new JsonObject().put("ok", true).put("result", RingDocuments.ring(12, RING, true));
     private int port;
 
     @BeforeEach
@@ -92,7 +93,7 @@ class RingCommandIT {
     @Test
     void ring_justOutsideItsRange_showsTheDigitsThatDiffer() {
         List<RingMember> members = List.of(RingMember.of("a"), RingMember.of("b"), RingMember.of("c"));
-        answering(RingDocuments.ring(1, HashRing.of(RingHash.XXH3, 256, members)));
+        answering(RingDocuments.ring(1, HashRing.of(RingHash.XXH3, 256, members), true));
 
         assertThat(ring()).isZero();
         assertThat(out.toString())
@@ -163,11 +164,11 @@ class RingCommandIT {
 
     @Test
     void ring_drawnInAnotherWay_isNotShown() {
-        answering(RingDocuments.ring(12, RING).put("digest", "0123456789abcdef"));
+        answering(RingDocuments.ring(12, RING, true).put("digest", "0123456789abcdef"));
         assertThat(ring()).isEqualTo(1);
         assertThat(out.toString()).isEmpty();
         assertThat(err.toString()).contains("ring: digest 0123456789abcdef (expected: ");
-        answering(RingDocuments.ring(12, RING).put("hash", "sha9"));
+        answering(RingDocuments.ring(12, RING, true).put("hash", "sha9"));
         assertThat(ring()).isEqualTo(1);
         assertThat(err.toString()).contains("hash: sha9");
     }

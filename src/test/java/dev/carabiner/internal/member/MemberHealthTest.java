@@ -20,13 +20,13 @@ final class MemberHealthTest {
     private final ManualRing ring = new ManualRing();
     private State state = State.WHOLE;
     private Optional<RaftStatus.Group> group = Optional.empty();
-    private boolean leaving;
+    private boolean left;
     private final MemberHealth health = new MemberHealth(
             "m1", () -> new RaftStatus(state, 1, 3, 0, "", group, List.of(), Optional.empty()), ring, time);
 
     private void joinRingOf(String... owners) {
         ring.show(ManualRing.viewOf(1, List.of(owners), List.of()));
-        health.follow(time, () -> leaving);
+        health.follow(time, () -> left);
     }
 
     private void changeRingTo(String owner) {
@@ -92,9 +92,24 @@ final class MemberHealthTest {
     }
 
     @Test
-    void follow_onceTheMemberLeaves_ends() {
+    void hasQuorum_afterALongLoss_waitsForTheNextRead() {
         joinRingOf("m1");
-        leaving = true;
+        assertThat(health.hasQuorum()).isTrue();
+
+        state = State.LOST;
+        assertThat(health.hasQuorum()).isFalse();
+        time.pass(Duration.ofSeconds(11));
+        state = State.WHOLE;
+        assertThat(health.hasQuorum()).isFalse();
+
+        time.pass(Duration.ofSeconds(2));
+        assertThat(health.hasQuorum()).isTrue();
+    }
+
+    @Test
+    void follow_onceTheMemberHasLeft_ends() {
+        joinRingOf("m1");
+        left = true;
         time.pass(Duration.ofSeconds(2));
 
         assertThat(time.pendingMillis()).isEmpty();

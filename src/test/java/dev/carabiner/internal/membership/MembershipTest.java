@@ -10,6 +10,7 @@ import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.lock.Shards;
 import dev.carabiner.internal.ports.RingView;
+import dev.carabiner.internal.protocol.Reach;
 import dev.carabiner.ring.RingHash;
 import dev.carabiner.ring.RingMember;
 import dev.carabiner.sim.SimMembers;
@@ -544,9 +545,12 @@ class MembershipTest {
                 .containsKey("left");
         assertThat(change.ringEvent().getJsonArray("joined")).containsExactly("n1");
         assertThat(change.moved()).isStrictlyBetween(0.0, 1.0);
-        assertThat(change.membersEvent().getJsonArray("joined").getJsonObject(0).getMap())
+        assertThat(change.membersEvent(Reach.NONE)
+                        .getJsonArray("joined")
+                        .getJsonObject(0)
+                        .getMap())
                 .containsAllEntriesOf(Map.of("name", "n1", "id", second.id(), "state", "active"));
-        assertThat(change.membersEvent().getJsonArray("members")).hasSize(2);
+        assertThat(change.membersEvent(Reach.NONE).getJsonArray("members")).hasSize(2);
     }
 
     @CanIgnoreReturnValue

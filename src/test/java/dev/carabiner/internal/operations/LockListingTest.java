@@ -22,6 +22,7 @@ import dev.carabiner.internal.ports.ScriptedRegister.Mishap;
 import dev.carabiner.internal.protocol.ListArgs;
 import dev.carabiner.internal.protocol.LockDocument;
 import dev.carabiner.internal.protocol.LockPage;
+import dev.carabiner.internal.protocol.Reach;
 import dev.carabiner.internal.values.Grant;
 import dev.carabiner.internal.values.LeaseId;
 import dev.carabiner.internal.values.LeaseKey;
@@ -69,6 +70,7 @@ final class LockListingTest {
                         new ScriptedBus((to, bytes) -> deliver(bytes)),
                         registers::get,
                         () -> Distances.NONE,
+                        () -> Reach.NONE,
                         LockObserver.NONE),
                 ring,
                 settings);

@@ -25,6 +25,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -164,14 +165,14 @@ class DocumentsTest {
                 true,
                 true);
 
-        assertThat(MemberDocuments.list(List.of(bare, full)))
-                .isEqualTo(
-                        json(
-                                "{'members':[{'name':'node-1','id':'id-1','state':'joining','weight':1.0,"
-                                        + "'address':'127.0.0.1:5801','joined':'1970-01-01T00:00:00Z','incarnation':4,'format':1,'votes':true},"
-                                        + "{'name':'node-2','id':'id-2','state':'active','zone':'z','weight':2.5,"
-                                        + "'address':'127.0.0.1:5802','http':'http://127.0.0.1:8081',"
-                                        + "'joined':'2026-11-23T02:05:11Z','incarnation':5,'format':2,'votes':true,'release':'1.2.3'}]}"));
+        assertThat(MemberDocuments.list(7, List.of(bare, full), new Reach(Set.of("id-2"), false)))
+                .isEqualTo(json(
+                        "{'members':[{'name':'node-1','id':'id-1','state':'joining','reachable':false,'weight':1.0,"
+                                + "'address':'127.0.0.1:5801','joined':'1970-01-01T00:00:00Z','incarnation':4,'format':1,'votes':true},"
+                                + "{'name':'node-2','id':'id-2','state':'active','reachable':true,'zone':'z','weight':2.5,"
+                                + "'address':'127.0.0.1:5802','http':'http://127.0.0.1:8081',"
+                                + "'joined':'2026-11-23T02:05:11Z','incarnation':5,'format':2,'votes':true,'release':'1.2.3'}],"
+                                + "'version':7,'quorum':false}"));
     }
 
     @Test
@@ -236,13 +237,14 @@ class DocumentsTest {
     @Test
     void ring_ofOneMember_isAllItsOwn() {
         HashRing ring = HashRing.of(RingHash.MD5, 3, List.of(RingMember.of("a")));
-        JsonObject document = RingDocuments.ring(7, ring);
+        JsonObject document = RingDocuments.ring(7, ring, true);
         assertThat(document.getString("digest")).matches("[0-9a-f]{16}");
         document.remove("digest");
         assertThat(document)
-                .isEqualTo(json("{'version':7,'hash':'md5','virtualNodes':3,'members':[{'name':'a','weight':1.0}],"
-                        + "'balance':{'members':{'a':1.0},'zones':{},'maxToMean':1.0,'minToMean':1.0,"
-                        + "'expected':{'maxToMean':1.0,'minToMean':1.0}}}"));
+                .isEqualTo(json(
+                        "{'version':7,'quorum':true,'hash':'md5','virtualNodes':3,'members':[{'name':'a','weight':1.0}],"
+                                + "'balance':{'members':{'a':1.0},'zones':{},'maxToMean':1.0,'minToMean':1.0,"
+                                + "'expected':{'maxToMean':1.0,'minToMean':1.0}}}"));
     }
 
     private static LockDocument free(List<LockDocument.Waiter> waiters, int waiting) {

@@ -10,6 +10,7 @@ import dev.carabiner.internal.lock.rules.LockLimits;
 import dev.carabiner.internal.lock.rules.TestLimits;
 import dev.carabiner.internal.lock.service.LockMember;
 import dev.carabiner.internal.member.GracefulShutdown;
+import dev.carabiner.internal.protocol.Reach;
 import dev.carabiner.internal.values.FencingToken;
 import dev.carabiner.internal.values.LeaseId;
 import dev.carabiner.internal.values.LeaseKey;
@@ -184,6 +185,7 @@ final class SimulationCluster {
                 bus.port(member.id()),
                 shard -> registers.get(shard).port(member.id(), context),
                 () -> members.distances(member),
+                () -> Reach.NONE,
                 LockObserver.NONE);
         LockSettings settings = new LockSettings(
                 SHARDS,

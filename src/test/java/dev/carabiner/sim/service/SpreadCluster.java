@@ -16,6 +16,7 @@ import dev.carabiner.internal.operations.LockOperations;
 import dev.carabiner.internal.ports.Distances;
 import dev.carabiner.internal.protocol.BreakArgs;
 import dev.carabiner.internal.protocol.LockBounds;
+import dev.carabiner.internal.protocol.Reach;
 import dev.carabiner.internal.values.LockName;
 import dev.carabiner.sim.SimBus;
 import dev.carabiner.sim.SimContext;
@@ -99,6 +100,7 @@ final class SpreadCluster {
                 bus.port(member.id()),
                 shard -> registers.get(shard).port(member.id(), context),
                 () -> Distances.NONE,
+                () -> Reach.NONE,
                 LockObserver.NONE);
         LockMember service = new LockMember(ports, member.membership(), SETTINGS);
         bus.listen(member.id(), service::onMessage);

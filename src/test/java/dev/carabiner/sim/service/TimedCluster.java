@@ -11,6 +11,7 @@ import dev.carabiner.internal.lock.messages.MemberMessageCodec;
 import dev.carabiner.internal.lock.rules.LockLimits;
 import dev.carabiner.internal.lock.service.LockMember;
 import dev.carabiner.internal.ports.RingView;
+import dev.carabiner.internal.protocol.Reach;
 import dev.carabiner.sim.SimBus;
 import dev.carabiner.sim.SimContext;
 import dev.carabiner.sim.SimDirectories;
@@ -109,6 +110,7 @@ final class TimedCluster {
                 bus.port(member.id()),
                 shard -> registers.get(shard).port(member.id(), context),
                 () -> members.distances(member),
+                () -> Reach.NONE,
                 LockObserver.NONE);
         LockMember service = new LockMember(ports, member.membership(), settings);
         bus.listen(member.id(), service::onMessage);

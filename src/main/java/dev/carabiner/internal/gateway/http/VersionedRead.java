@@ -15,7 +15,8 @@ import java.util.Optional;
 
 /**
  * One read of a versioned document, the ring or the members. It can wait until the version differs
- * from the one that the client knows.
+ * from the one that the client knows. Any event ends the wait, as the members can become unreachable
+ * within one version.
  *
  * <p>It reads by starting a watch, even if it does not wait. The state then comes from the same
  * view as the later events, and arrives before them. So no change is missed in between, and no
@@ -72,6 +73,7 @@ final class VersionedRead {
     void note() {
         context.runOnContext(now -> {
             changed = true;
+            over = true;
             read();
         });
     }
@@ -101,7 +103,7 @@ final class VersionedRead {
     }
 
     private void decide(JsonObject document) {
-        if (over || known.isEmpty() || !known.get().equals(document.getLong("version"))) {
+        if ((over && !changed) || known.isEmpty() || !known.get().equals(document.getLong("version"))) {
             promise.tryComplete(document);
         } else if (changed) {
             read();

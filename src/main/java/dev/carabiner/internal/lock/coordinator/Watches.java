@@ -14,6 +14,7 @@ import dev.carabiner.internal.ports.SharedRing;
 import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.protocol.LockEvents;
 import dev.carabiner.internal.protocol.PartitionLocks;
+import dev.carabiner.internal.protocol.Reach;
 import dev.carabiner.internal.protocol.Topic;
 import dev.carabiner.internal.values.LockName;
 import io.vertx.core.json.JsonObject;
@@ -64,9 +65,9 @@ public final class Watches {
     private final Set<LockName> names = new LinkedHashSet<>();
     private final Set<String> prefixes = new LinkedHashSet<>();
     private final Pacer deliveries;
+    private final MemberListWatch members;
     private Interest sentInterest = Interest.NONE;
     private Optional<Timers.Timer> next = Optional.empty();
-    private RingView view;
     private boolean closed;
 
     public Watches(LockPorts ports, SharedRing ring, MemberSender sender) {
@@ -74,7 +75,7 @@ public final class Watches {
         this.timers = ports.timers();
         this.sender = sender;
         this.deliveries = Pacer.perSecond(timers, RATE_LIMIT);
-        this.view = ring.view();
+        this.members = new MemberListWatch(ports, ring.view(), this::membersChanged);
     }
 
     /** Receives events, each with its name and its data. Called on the coordination context. */
@@ -95,6 +96,9 @@ public final class Watches {
      * before this returns. Safe to repeat.
      */
     public void start(Watcher watcher, Topic topic) {
+        if (topic instanceof Topic.Members) {
+            members.startPolling(); // First, for an earlier change is no news to this watcher.
+        }
         Set<Watcher> ofTopic = watchers.computeIfAbsent(topic, watched -> new LinkedHashSet<>());
         ofTopic.add(watcher);
         boolean isCovered = true;
@@ -119,13 +123,15 @@ public final class Watches {
                 names.remove(lock.name());
             } else if (topic instanceof Topic.Locks locks) {
                 prefixes.remove(locks.prefix());
+            } else if (topic instanceof Topic.Members) {
+                members.stopPolling();
             }
         }
     }
 
-    /** Returns the ring that the next change is compared with. */
-    public RingView view() {
-        return view;
+    /** Returns the ring and the reach that the next event is compared with. */
+    public MemberListWatch members() {
+        return members;
     }
 
     /** Returns how many topics are watched at this member. */
@@ -136,6 +142,7 @@ public final class Watches {
     public void close() {
         closed = true;
         next.ifPresent(Timers.Timer::cancel);
+        members.stopPolling();
         watchers.clear();
     }
 
@@ -179,14 +186,10 @@ public final class Watches {
 
     /** Notifies watchers of a new ring, and sends the interest to the members of that ring. */
     public void ringChanged(RingView now) {
-        RingView before = view;
-        if (now.version() <= before.version()) {
+        if (now.version() <= members.view().version()) {
             return;
         }
-        view = now;
-        MembershipChange change = MembershipChange.between(before, now);
-        Set.copyOf(of(new Topic.Members()))
-                .forEach(watcher -> deliver(watcher, MembershipChange.MEMBERS_CHANGED, change.membersEvent()));
+        MembershipChange change = members.ringChanged(now);
         Set<Watcher> ofRing = Set.copyOf(of(new Topic.Ring()));
         if (!ofRing.isEmpty()) {
             JsonObject event = change.ringEvent(); // Made once: finding out what has moved takes a while.
@@ -195,6 +198,11 @@ public final class Watches {
         if (!sentInterest.isEmpty()) {
             sendInterestToAll();
         }
+    }
+
+    private void membersChanged(MembershipChange change, Reach reach) {
+        Set.copyOf(of(new Topic.Members()))
+                .forEach(watcher -> deliver(watcher, MembershipChange.MEMBERS_CHANGED, change.membersEvent(reach)));
     }
 
     /**
@@ -224,7 +232,7 @@ public final class Watches {
             return;
         }
         sentInterest = Interest.of(names, prefixes);
-        view.members().forEach(member -> sender.send(member.id(), watching()));
+        members.view().members().forEach(member -> sender.send(member.id(), watching()));
         next.ifPresent(Timers.Timer::cancel);
         // If there is no watcher left, the owners have just received an empty interest, and the
         // timer stops.
@@ -234,6 +242,6 @@ public final class Watches {
     }
 
     private MemberMessage watching() {
-        return new MemberMessage.Watching(view.version(), memberId, sentInterest);
+        return new MemberMessage.Watching(members.view().version(), memberId, sentInterest);
     }
 }

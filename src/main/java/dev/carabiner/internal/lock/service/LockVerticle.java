@@ -12,6 +12,7 @@ import dev.carabiner.internal.ports.Register;
 import dev.carabiner.internal.ports.RingView;
 import dev.carabiner.internal.ports.SharedRing;
 import dev.carabiner.internal.ports.Timers;
+import dev.carabiner.internal.protocol.Reach;
 import dev.carabiner.internal.vertx.CallerPromise;
 import dev.carabiner.internal.vertx.ContextTimers;
 import dev.carabiner.internal.vertx.LoopDelay;
@@ -44,6 +45,7 @@ public final class LockVerticle extends VerticleBase {
     private final LockObserver observer;
     private final Mesh mesh;
     private final Supplier<Distances> distances;
+    private final Supplier<Reach> reach;
 
     private volatile Optional<LockMember> member = Optional.empty();
 
@@ -57,8 +59,10 @@ public final class LockVerticle extends VerticleBase {
             IntFunction<Register> registers,
             LockObserver observer,
             Mesh mesh,
-            Supplier<Distances> distances) {
+            Supplier<Distances> distances,
+            Supplier<Reach> reach) {
         this.distances = distances;
+        this.reach = reach;
         this.memberId = memberId;
         this.ring = ring;
         this.settings = settings;
@@ -75,7 +79,7 @@ public final class LockVerticle extends VerticleBase {
             MeshBus bus = new MeshBus(
                     mesh, memberId, bytes -> member.filter(here -> !stopped).ifPresent(here -> here.onMessage(bytes)));
             LockPorts ports =
-                    new LockPorts(memberId, new SystemTicker(), timers(), bus, registers, distances, observer);
+                    new LockPorts(memberId, new SystemTicker(), timers(), bus, registers, distances, reach, observer);
             ring.onChange(this::connect);
             connect(ring.view());
             LockMember started = new LockMember(ports, ring, settings);

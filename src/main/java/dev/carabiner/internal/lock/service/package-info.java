@@ -4,7 +4,7 @@
  *
  * <p>May use {@code lock.diagnosis}, {@code values}, {@code dev.carabiner}, {@code lock.rules},
  * {@code lock.messages}, {@code base.binary}, {@code base.trace}, {@code hotkeys}, {@code ports}, {@code lock},
- * {@code lock.owner}, {@code lock.coordinator} and, for its verticle, {@code vertx} and
+ * {@code lock.owner}, {@code lock.coordinator} and, for its verticle, {@code protocol}, {@code vertx} and
  * {@code mesh}. No other package may use {@code lock.owner}.
  *
  * <p>Entry class: {@link LockMember}. It sees Vert.x only through {@code LockPorts}, so that a

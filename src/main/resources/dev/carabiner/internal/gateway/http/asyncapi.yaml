@@ -276,6 +276,7 @@ channels:
                 mode: {type: string, const: shared, description: 'With `renewed`, if the lease was downgraded.'}
       members.changed:
         summary: Members have joined, left or changed
+        description: Also sent, with the same version, when `reachable` or `quorum` changes.
         payload:
           type: object
           required: [event, data]
@@ -283,13 +284,14 @@ channels:
             event: {const: members.changed}
             data:
               type: object
-              required: [joined, left, changed, members, version]
+              required: [joined, left, changed, members, version, quorum]
               properties:
                 joined: {type: array, items: {$ref: '#/components/schemas/Member'}}
                 left: {type: array, items: {$ref: '#/components/schemas/Member'}}
                 changed: {type: array, items: {$ref: '#/components/schemas/Member'}}
                 members: {type: array, items: {$ref: '#/components/schemas/Member'}}
                 version: {$ref: '#/components/schemas/Version'}
+                quorum: {$ref: '#/components/schemas/Quorum'}
       ring.changed:
         summary: The ring has a new version
         payload:
@@ -336,7 +338,9 @@ components:
           additionalProperties: true
           description: |
             The most requested keys and locks that this member owns, at most 20 of each, the busiest first. Only in the result
-            of `ring.get`, and only for the scope `admin`.
+            of `ring.get`, and only for the scope `admin`, because it reveals names. The member keeps 64 counters
+            (Space-Saving), so it finds every key that gets more than 1/64 of the requests. It skips keys longer than 256
+            characters.
           required: [halfLife, keys, locks]
           properties:
             halfLife: {type: number, description: The milliseconds after which a request counts half.}

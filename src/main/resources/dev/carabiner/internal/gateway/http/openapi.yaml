@@ -1040,7 +1040,8 @@ paths:
       summary: Lists the members, or long-polls for a change
       description: |
         Members and ring are in one register and share one version, which rises when a member joins, leaves or changes its
-        state. `version` and `wait` work as they do for the ring.
+        state. `version` and `wait` work as they do for the ring. A wait also ends, with the same version, when `reachable`
+        or `quorum` changes. Such a change between two requests shows only in the next response, so keep `wait` short.
       security: [{}, {token: ['ring:read']}]
       parameters:
         - {$ref: '#/components/parameters/Version'}
@@ -1056,12 +1057,13 @@ paths:
               schema:
                 type: object
                 additionalProperties: true
-                required: [members, version]
+                required: [members, version, quorum]
                 properties:
                   members:
                     type: array
                     items: {$ref: '#/components/schemas/Member'}
                   version: {$ref: '#/components/schemas/Version'}
+                  quorum: {$ref: '#/components/schemas/Quorum'}
               examples:
                 members: {$ref: '#/components/examples/Members'}
         '304': {$ref: '#/components/responses/NotModified'}
@@ -1835,12 +1837,19 @@ components:
         next:
           $ref: '#/components/schemas/LockName'
           description: The value of `after` for the next page. Absent on the last page.
+    Quorum:
+      type: boolean
+      description: |
+        False while the member that answers cannot confirm what it shows: it knows that the quorum is lost, or has not
+        reached it for 6 s. Members that have died then stay in the list and in the ring. Only watchers of the members
+        hear of a change.
     Ring:
       type: object
       additionalProperties: true
-      required: [version, hash, virtualNodes, digest, members, balance]
+      required: [version, quorum, hash, virtualNodes, digest, members, balance]
       properties:
         version: {$ref: '#/components/schemas/Version'}
+        quorum: {$ref: '#/components/schemas/Quorum'}
         hash: {type: string, enum: [xxh3, md5]}
         virtualNodes: {type: integer, format: int64, minimum: 1, description: The number of points for a weight of 1.}
         digest:
@@ -1859,7 +1868,9 @@ components:
         balance:
           type: object
           additionalProperties: true
-          description: The members' shares of the ring, and how even they are.
+          description: |
+            The share of keys for each member and zone. `maxToMean` and `minToMean` are the largest and smallest share per
+            unit of weight, relative to the mean.
           required: [members, zones, maxToMean, minToMean]
           properties:
             members: {$ref: '#/components/schemas/Shares'}
@@ -1869,7 +1880,7 @@ components:
             expected:
               type: object
               additionalProperties: true
-              description: The range of shares to expect by chance with this number of virtual nodes.
+              description: The range within which both fall for 99% of such rings. If they do not, check the member names.
               properties:
                 maxToMean: {type: number, minimum: 1}
                 minToMean: {type: number, minimum: 0, maximum: 1}
@@ -1904,11 +1915,12 @@ components:
     Member:
       type: object
       additionalProperties: true
-      required: [name, id, state, weight, address, joined, incarnation, format, votes]
+      required: [name, id, state, reachable, weight, address, joined, incarnation, format, votes]
       properties:
         name: {$ref: '#/components/schemas/MemberName'}
         id: {type: string, minLength: 1, description: 'Identifies one incarnation of the member. It changes at every start.'}
         state: {type: string, enum: [joining, active, leaving]}
+        reachable: {type: boolean, description: 'Whether the member that answers has a connection to this one, or is this one.'}
         zone: {type: string}
         weight: {type: number, exclusiveMinimum: 0}
         keys: {type: boolean, description: 'False if the member owns no keys (`ring.keys`), and so is absent from the ring. Otherwise left out.'}
@@ -1957,8 +1969,8 @@ components:
               type: array
               items: {type: string}
               description: |
-                The addresses of unreachable voters. A voter with a data directory may return at any address, so it is
-                listed by its name while it is not connected.
+                The names of unreachable voters. One that had no data directory, in a journal of 0.6.0, is listed by its
+                address.
             slow:
               type: array
               items: {$ref: '#/components/schemas/MemberName'}
@@ -2347,6 +2359,7 @@ components:
     Ring:
       value:
         version: 7
+        quorum: true
         hash: xxh3
         virtualNodes: 256
         digest: 5c3a9e0b7d21f446
@@ -2364,6 +2377,7 @@ components:
           - name: node-1
             id: 0d9e1c64-7a67-4f0e-9d8c-3a6ad1f0a7b2
             state: active
+            reachable: true
             weight: 1.0
             address: 10.0.0.5:5901
             http: http://10.0.0.5:8080
@@ -2373,3 +2387,4 @@ components:
             votes: true
             release: 0.6.0
         version: 7
+        quorum: true

@@ -291,6 +291,17 @@ class DashboardUseIT {
     }
 
     @Test
+    void memberThatBecomesUnreachable_isNotSaidToBeActive() throws Exception {
+        open();
+        Await.until("watched", () -> member.operations.calls.contains("watch.start"));
+
+        member.operations.lastSession().events.accept("members.changed", new JsonObject("""
+                {"changed": [{"name": "b"}], "members": [{"name": "b", "state": "active", "reachable": false}]}"""));
+
+        browser.awaitText("cluster-events", "is now unreachable");
+    }
+
+    @Test
     void eventFilter_saysWhetherItHidesSomething() throws Exception {
         open();
         browser.awaitText("no-lock-events", "None since you opened this page.");

@@ -80,7 +80,7 @@ final class ShopMember {
     }
 
     void haveRing(long version, HashRing ring) {
-        answer("ring.get", RingDocuments.ring(version, ring));
+        answer("ring.get", RingDocuments.ring(version, ring, true));
         script("ring.owner", args -> RingDocuments.owner(OwnerArgs.parse(args), version, ring));
     }
 

@@ -26,6 +26,7 @@ import dev.carabiner.internal.protocol.MemberDocuments;
 import dev.carabiner.internal.protocol.NamesPage;
 import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.OwnerArgs;
+import dev.carabiner.internal.protocol.Reach;
 import dev.carabiner.internal.protocol.Released;
 import dev.carabiner.internal.protocol.RenewAllArgs;
 import dev.carabiner.internal.protocol.RenewalTimeout;
@@ -191,8 +192,8 @@ public final class WireOperations implements Operations {
                                 3,
                                 List.of())
                         .toJson();
-            case RING_GET -> RingDocuments.ring(7, RING);
-            case MEMBERS_LIST -> MemberDocuments.listAt(7, List.of(member("node-1", true)));
+            case RING_GET -> RingDocuments.ring(7, RING, true);
+            case MEMBERS_LIST -> MemberDocuments.list(7, List.of(member("node-1", true)), Reach.NONE);
             case WATCH_STOP -> new JsonObject().put("watching", new JsonArray());
         };
     }
@@ -208,8 +209,10 @@ public final class WireOperations implements Operations {
 
     private static JsonObject watching(JsonArray topics) {
         JsonObject state = new JsonObject()
-                .put("ring", RingDocuments.ring(7, RING))
-                .put("members", MemberDocuments.listAt(7, List.of(member("node-1", false), member("node-2", true))));
+                .put("ring", RingDocuments.ring(7, RING, true))
+                .put(
+                        "members",
+                        MemberDocuments.list(7, List.of(member("node-1", false), member("node-2", true)), Reach.NONE));
         return new JsonObject().put("watching", topics).put("state", state);
     }
 

@@ -18,6 +18,7 @@ import dev.carabiner.internal.ports.ManualRing;
 import dev.carabiner.internal.ports.ManualTime;
 import dev.carabiner.internal.ports.ScriptedBus;
 import dev.carabiner.internal.ports.ScriptedRegister;
+import dev.carabiner.internal.protocol.Reach;
 import dev.carabiner.internal.values.FencingToken;
 import dev.carabiner.internal.values.LeaseId;
 import dev.carabiner.internal.values.LeaseKey;
@@ -52,6 +53,7 @@ final class LockRouterTest {
                     new ScriptedBus(),
                     shard -> new ScriptedRegister(time),
                     () -> distances,
+                    () -> Reach.NONE,
                     LockObserver.NONE),
             ring,
             new LockSettings(2, true, Duration.ZERO, Duration.ZERO, LockLimits.DEFAULT, 1, 1, 0),

@@ -13,6 +13,7 @@ import dev.carabiner.internal.ports.ManualRing;
 import dev.carabiner.internal.ports.ManualTime;
 import dev.carabiner.internal.ports.ScriptedBus;
 import dev.carabiner.internal.ports.ScriptedRegister;
+import dev.carabiner.internal.protocol.Reach;
 import dev.carabiner.internal.values.FencingToken;
 import dev.carabiner.ordering.LeaseOp;
 import java.time.Duration;
@@ -38,6 +39,7 @@ public final class RouterQueue {
                         new ScriptedBus(),
                         shard -> new ScriptedRegister(time),
                         () -> Distances.NONE,
+                        () -> Reach.NONE,
                         LockObserver.NONE),
                 ring,
                 new LockSettings(

@@ -8,6 +8,7 @@ import dev.carabiner.internal.lock.rules.LockChange;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.service.LockTestCluster;
 import dev.carabiner.internal.ports.ScriptedRegister.Mishap;
+import dev.carabiner.internal.protocol.Reach;
 import dev.carabiner.internal.protocol.Topic;
 import dev.carabiner.internal.values.FencingToken;
 import dev.carabiner.internal.values.Grant;
@@ -19,6 +20,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Tests watchers at {@code m2} and {@code m3} of a lock that {@code m1} owns. */
@@ -249,6 +251,41 @@ final class WatchesTest {
         // An old view of the ring causes no event.
         cluster.ring(2, List.of("m1", "m3"), List.of("m2", "m4"));
         assertThat(ring).hasSize(1);
+    }
+
+    @Test
+    void reach_thatChangesWithinOneVersion_isToldOnceToWatchersOfTheMembers() {
+        cluster.reach = new Reach(Set.of("m1", "m2", "m3"), true);
+        List<JsonObject> events = new ArrayList<>();
+        watches("m2").start((event, data) -> events.add(data), new Topic.Members());
+        watches("m2").start(watcher, new Topic.Ring());
+
+        cluster.reach = new Reach(Set.of("m1", "m2", "stranger"), true);
+        cluster.time.passMillis(1_000);
+        cluster.reach = new Reach(Set.of("m1", "m2"), false);
+        cluster.time.passMillis(1_000);
+
+        assertThat(events).extracting(event -> event.getBoolean("quorum")).containsExactly(true, false);
+        assertThat(events).extracting(event -> event.getLong("version")).containsOnly(1L);
+        assertThat(names(events.get(0).getJsonArray("changed"))).containsExactly("m3");
+        assertThat(events.get(1).getJsonArray("changed")).isEmpty();
+        assertThat(events.get(1).getJsonArray("members"))
+                .extracting(member -> ((JsonObject) member).getBoolean("reachable"))
+                .containsExactly(true, true, false);
+        assertThat(heard).isEmpty();
+    }
+
+    @Test
+    void reach_thatAReaderSawBetweenTwoPolls_isToldWithItsEnd() {
+        List<Boolean> quorums = new ArrayList<>();
+        watches("m2").start((event, data) -> quorums.add(data.getBoolean("quorum")), new Topic.Members());
+
+        cluster.reach = new Reach(Set.of(), true);
+        assertThat(watches("m2").members().reach().quorum()).isTrue();
+        cluster.reach = Reach.NONE;
+        cluster.time.passMillis(1_000);
+
+        assertThat(quorums).containsExactly(true, false);
     }
 
     private static List<String> names(JsonArray members) {

@@ -21,6 +21,7 @@ import dev.carabiner.internal.ports.ManualTime;
 import dev.carabiner.internal.ports.ScriptedBus;
 import dev.carabiner.internal.ports.ScriptedRegister;
 import dev.carabiner.internal.ports.ScriptedRegister.Mishap;
+import dev.carabiner.internal.protocol.Reach;
 import dev.carabiner.internal.values.FencingToken;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -38,7 +39,14 @@ final class CommitTest {
     private final ScriptedRegister register = new ScriptedRegister(time);
     private final LaneServices services = new LaneServices(
             new LockPorts(
-                    "m1", time, time, new ScriptedBus(), shard -> register, () -> Distances.NONE, LockObserver.NONE),
+                    "m1",
+                    time,
+                    time,
+                    new ScriptedBus(),
+                    shard -> register,
+                    () -> Distances.NONE,
+                    () -> Reach.NONE,
+                    LockObserver.NONE),
             new ManualRing(),
             new LockSettings(1, true, Duration.ZERO, Duration.ZERO, LockLimits.DEFAULT, 10, Long.MAX_VALUE, 0),
             new Watermarks(LockLimits.DEFAULT),

@@ -26,6 +26,7 @@ import dev.carabiner.internal.ports.RingView;
 import dev.carabiner.internal.ports.ScriptedBus;
 import dev.carabiner.internal.ports.ScriptedRegister;
 import dev.carabiner.internal.ports.ScriptedRegister.Mishap;
+import dev.carabiner.internal.protocol.Reach;
 import dev.carabiner.internal.values.FencingToken;
 import dev.carabiner.internal.values.Grant;
 import io.vertx.core.Future;
@@ -899,6 +900,7 @@ final class ShardLaneTest {
                             return copy;
                         },
                         () -> Distances.NONE,
+                        () -> Reach.NONE,
                         LockObserver.NONE),
                 ring,
                 new LockSettings(8, true, Duration.ZERO, Duration.ZERO, LockLimits.DEFAULT, 1, 1, 0));

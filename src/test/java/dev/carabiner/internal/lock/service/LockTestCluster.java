@@ -21,6 +21,7 @@ import dev.carabiner.internal.ports.RingView;
 import dev.carabiner.internal.ports.ScriptedBus;
 import dev.carabiner.internal.ports.ScriptedRegister;
 import dev.carabiner.internal.ports.Timers;
+import dev.carabiner.internal.protocol.Reach;
 import dev.carabiner.internal.values.FencingToken;
 import dev.carabiner.internal.values.Grant;
 import dev.carabiner.internal.values.LeaseId;
@@ -64,6 +65,7 @@ public final class LockTestCluster {
     public long historyBytes;
 
     public Distances distances = Distances.NONE;
+    public Reach reach = Reach.NONE;
 
     /** The number of shards of members that are added from now on. {@link #register} belongs to the first. */
     public int shards = 1;
@@ -97,7 +99,7 @@ public final class LockTestCluster {
         LockSettings settings =
                 new LockSettings(shards, true, grace, DEFAULT_TTL, limits, 1_000, waitBytes, historyBytes);
         ScriptedBus bus = new ScriptedBus((to, bytes) -> deliver(to, MemberMessageCodec.decode(bytes)));
-        LockPorts ports = new LockPorts(id, time, time, bus, this::registerOf, () -> distances, observer);
+        LockPorts ports = new LockPorts(id, time, time, bus, this::registerOf, () -> distances, () -> reach, observer);
         LockMember member = new LockMember(ports, ring, settings);
         members.put(id, member);
         rings.put(id, ring);

@@ -121,7 +121,8 @@ export class Events {
     for (const [kind, [text, level]] of Object.entries(words)) {
       for (const one of data[kind] ?? []) {
         const name = one.name ?? one;
-        const now = data.members?.find(member => member.name === name)?.state;
+        const listed = data.members?.find(member => member.name === name);
+        const now = listed?.reachable === false ? 'unreachable' : listed?.state;
         this.#add('cluster', {
           kind: 'members',
           subject: name,
