@@ -62,7 +62,7 @@ public record RaftStatus(
      * @param voters the ids of the members that vote
      * @param durable the ids of the voters that have a data directory. A durable voter that is not
      *     connected has no id, so its name appears here, in {@code voters} and in {@code missing}
-     * @param missing the addresses of the voters that do not respond
+     * @param missing the voters that do not respond: the names of durable ones, and the addresses of others
      * @param names the names of the voters, in the order of {@code voters}
      * @param slow the names of the voters whose disks are slow
      * @param starved the names of the voters that lack processor time

@@ -46,7 +46,7 @@ final class RaftReport {
         this.survivors = survivors;
         this.names = names;
         this.missing =
-                addresses(generation.members().filter(voter -> !status.present().contains(voter)));
+                labels(generation.members().filter(voter -> !status.present().contains(voter)));
     }
 
     /**
@@ -100,8 +100,13 @@ final class RaftReport {
                 Optional.of(failure));
     }
 
-    private List<String> addresses(Stream<String> voters) {
-        return voters.map(voter -> incarnations.apply(voter).address()).sorted().toList();
+    /** A durable voter may return at any address. Of any other, which an old journal can name, only the address is kept. */
+    private List<String> labels(Stream<String> voters) {
+        return voters.map(voter -> VoterIds.isDurable(voter)
+                        ? names.apply(voter)
+                        : incarnations.apply(voter).address())
+                .sorted()
+                .toList();
     }
 
     private static String waiting(RaftStatus.Survivor survivor) {
@@ -224,15 +229,15 @@ final class RaftReport {
     }
 
     private String withoutQuorum() {
-        List<String> awaited = addresses(generation
+        List<String> awaited = labels(generation
                 .members()
                 .filter(voter ->
                         !status.present().contains(voter) && !status.out().contains(voter)));
         String out = status.out().isEmpty()
                 ? ""
-                : "The state of " + String.join(", ", addresses(status.out().stream())) + " is lost. ";
+                : "The state of " + String.join(", ", labels(status.out().stream())) + " is lost. ";
         List<String> stored =
-                addresses(durable.stream().filter(voter -> !status.present().contains(voter)));
+                labels(durable.stream().filter(voter -> !status.present().contains(voter)));
         if (!stored.isEmpty() && status.present().size() + stored.size() >= generation.majority()) {
             return "nothing is granted, renewed or released. " + out + awaitingDirectories(stored);
         }

@@ -326,7 +326,10 @@ class RaftReportTest {
                 plan,
                 list,
                 names,
-                id -> Optional.of(id).filter(any -> !VoterIds.isDurable(id)).map(Incarnation::of));
+                // Y is connected but silent, as a paused member is. No other durable voter has an incarnation.
+                id -> id.equals(Y)
+                        ? Optional.of(new Incarnation("y", "10.0.0.8:5901"))
+                        : Optional.of(id).filter(any -> !VoterIds.isDurable(id)).map(Incarnation::of));
     }
 
     @Test
