@@ -384,6 +384,8 @@ final class ArchitectureTest {
     static final ArchRule ONLY_THE_COMMAND_LINE_CHANGES_THE_PROCESS = noClasses()
             .that()
             .resideOutsideOfPackages(ROOT + ".internal.cli..", ROOT + ".internal.tools..", ROOT + ".internal.base.log")
+            .and()
+            .haveNameNotMatching(".*\\.hazelcast\\.PlatformLoggers.*")
             .should()
             .callMethod(System.class, "setProperty", String.class, String.class)
             .orShould()

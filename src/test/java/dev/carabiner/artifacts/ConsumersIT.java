@@ -120,6 +120,28 @@ final class ConsumersIT {
         }
     }
 
+    @Test
+    void dropIn_withLogback_warnsOfACrash_andNotOfALeave() throws Exception {
+        Pattern warning = Pattern.compile("WARN \\S+ .* Removing connection to endpoint (\\S+) ");
+        try (ConsumerProcess oldest = dropIn(firstPort, "drop-in", "logback")) {
+            oldest.await(WORKED);
+            try (ConsumerProcess leaver = dropIn(TestCluster.freePorts(1).remove(), "drop-in");
+                    ConsumerProcess victim = dropIn(TestCluster.freePorts(1).remove(), "drop-in")) {
+                leaver.await(WORKED);
+                victim.await(WORKED);
+
+                leaver.tell("");
+                leaver.await(Pattern.compile("has left"));
+                assertThat(oldest.text()).doesNotContainPattern(warning);
+                victim.signal("KILL");
+
+                String dead = oldest.await(warning).group(1);
+                assertThat(warning.matcher(oldest.text()).results())
+                        .allMatch(line -> line.group(1).equals(dead));
+            }
+        }
+    }
+
     /** Also shows that members on both lines of Vert.x share a cluster. */
     @Test
     void applications_onVertx51WithEitherCore_lock() throws Exception {

@@ -216,6 +216,7 @@ final class HazelcastConfig {
         config.setProperty("hazelcast.health.monitoring.level", "OFF");
         if (System.getProperty(LOGGING_TYPE) == null) {
             loggingType(System.LoggerFinder.getLoggerFinder().getClass().getName())
+                    .map(library -> PlatformLoggers.install().orElse(library))
                     .ifPresent(type -> config.setProperty(LOGGING_TYPE, type));
         }
     }

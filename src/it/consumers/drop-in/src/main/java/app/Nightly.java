@@ -19,5 +19,6 @@ public final class Nightly {
         lock.release();
         System.in.read();
         vertx.close().await();
+        System.out.println("has left");
     }
 }

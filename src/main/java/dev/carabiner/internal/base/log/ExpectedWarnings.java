@@ -7,6 +7,7 @@ import java.util.logging.Filter;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Turns single warnings of a logger of {@code java.util.logging} into debug messages. All members of
@@ -41,6 +42,18 @@ public final class ExpectedWarnings implements Filter {
         }
     }
 
+    /** Returns the level for a message of this logger that does not pass through {@code java.util.logging}. */
+    public static Level levelOf(String name, Level level, @Nullable String message) {
+        return Logger.getLogger(name).getFilter() instanceof ExpectedWarnings filter && filter.expects(level, message)
+                ? Level.FINE
+                : level;
+    }
+
+    private boolean expects(Level level, @Nullable String message) {
+        return level.equals(Level.WARNING)
+                && expectations.stream().anyMatch(expected -> expected.test(String.valueOf(message)));
+    }
+
     /** The logger outlives this class loader, so it must not keep a filter that nobody needs. */
     private void remove(Predicate<String> expected) {
         synchronized (logger) {
@@ -53,9 +66,7 @@ public final class ExpectedWarnings implements Filter {
 
     @Override
     public boolean isLoggable(LogRecord entry) {
-        String message = String.valueOf(entry.getMessage());
-        if (entry.getLevel().equals(Level.WARNING)
-                && expectations.stream().anyMatch(expected -> expected.test(message))) {
+        if (expects(entry.getLevel(), entry.getMessage())) {
             entry.setLevel(Level.FINE);
             return logger.isLoggable(Level.FINE);
         }
