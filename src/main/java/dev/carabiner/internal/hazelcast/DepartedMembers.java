@@ -1,6 +1,7 @@
 package dev.carabiner.internal.hazelcast;
 
 import com.hazelcast.cluster.Cluster;
+import dev.carabiner.internal.mesh.Hello;
 import dev.carabiner.internal.mesh.Mesh;
 import dev.carabiner.internal.vertx.CallerPromise;
 import dev.carabiner.internal.vertx.ContextTimers;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Keeps a restarted member from starting Hazelcast while the others still list its last incarnation.
@@ -26,6 +28,9 @@ final class DepartedMembers {
     private static final Duration REFRESH_INTERVAL = Duration.ofMillis(200);
     /** Hazelcast removes a member about a second after its port has begun to refuse connections. */
     private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(5);
+
+    private static final Duration EXPLANATION_DELAY = Duration.ofSeconds(10);
+    private static final System.Logger LOG = System.getLogger(DepartedMembers.class.getName());
 
     private final Mesh mesh;
     private final Cluster cluster;
@@ -58,11 +63,53 @@ final class DepartedMembers {
                         () -> !mayBeListed(mesh) || System.nanoTime() - sinceNanos >= REMOVAL_TIMEOUT.toNanos()));
     }
 
+    /**
+     * Names the members that hold up this join of Hazelcast, once, if it takes long. Hazelcast admits a
+     * member only when that has reached all others, and a frozen one accepts no connection.
+     */
+    static Future<Void> explainWait(Mesh mesh, Future<Void> join) {
+        mesh.context().runOnContext(now -> explainLater(mesh, join));
+        return join;
+    }
+
+    private static void explainLater(Mesh mesh, Future<Void> join) {
+        new ContextTimers(mesh.context()).within(EXPLANATION_DELAY, () -> {
+            if (join.isComplete() || mesh.isClosed()) {
+                return;
+            }
+            List<String> silent = lostByAll(mesh);
+            if (silent.isEmpty()) {
+                explainLater(mesh, join);
+            } else {
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "waiting for Hazelcast to expel the silent member at {0}, which takes cluster.expelAfter."
+                                + " To join sooner, end that process",
+                        String.join(", ", silent));
+            }
+        });
+    }
+
+    /** A member that only some have lost may be well. */
+    private static List<String> lostByAll(Mesh mesh) {
+        return mesh.connected().stream()
+                .flatMap(id -> mesh.helloOf(id).stream())
+                .filter(hello -> hello.notices().containsKey(SeedChoice.NOTICE))
+                .map(DepartedMembers::listedBy)
+                .reduce((some, others) -> some.stream().filter(others::contains).toList())
+                .orElse(List.of());
+    }
+
+    private static List<String> listedBy(Hello hello) {
+        return Stream.of(hello.notices().getOrDefault(NOTICE, "").split(",", -1))
+                .filter(address -> !address.isEmpty())
+                .toList();
+    }
+
     private static boolean mayBeListed(Mesh mesh) {
         return mesh.connected().stream()
                 .anyMatch(id -> mesh.helloOf(id)
-                        .map(hello ->
-                                List.of(hello.notices().getOrDefault(NOTICE, "").split(",", -1)))
+                        .map(DepartedMembers::listedBy)
                         .map(addresses -> addresses.contains(mesh.address().toString()))
                         .orElse(true));
     }
