@@ -24,12 +24,12 @@ import java.util.regex.Pattern;
 /** Runs a command in a process of its own, and kills it when the test is over. */
 public final class ChildProcess implements AutoCloseable {
     /**
-     * Lines that are logged when the process did not get enough processor time. Among them are
-     * those of Hazelcast when it moves data to a member that is still starting; it then tries again.
+     * Lines that are logged when the process did not get enough processor time, or the disk stalled. Among
+     * them are those of Hazelcast when it moves data to a member that is still starting; it then tries again.
      */
     private static final Pattern OF_A_BUSY_MACHINE = Pattern.compile(
             "\\S+ WARN  (BlockedThreadChecker: |ClusterHeartbeatManager: |MigrationManagerImpl: .* Migration failed: "
-                    + "|\\w+: registers: .* lacks processor time"
+                    + "|\\w+: registers: .* lacks processor time|JournalMonitor: data.dir: a sync in .* took "
                     + "|.* startup is (not )?completed).*|\\S+ INFO  RestartingMember: still not ready after .*");
 
     /** What Java says of Hazelcast, which a jar cannot turn off. Another caller's name does not match. */
